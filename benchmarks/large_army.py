@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from benchmarks.report import Figure, timed
+from levels.game.moves import Redo
 from levels.war_room import Sandbox, Setting
 from tui.view.game_board import board_of
 
@@ -24,7 +25,7 @@ def figures() -> Iterator[Figure]:
     def step() -> None:
         session.undo()
         _ = board_of(session)
-        session.redo()
+        session.play(Redo())
         _ = board_of(session)
 
     letters = f"{len(session.batch):,} messages"

@@ -5,6 +5,7 @@ from time import perf_counter
 
 from benchmarks.report import Figure
 from levels.format.load import loads
+from levels.game.moves import Hint
 from levels.game.session import LevelSession
 
 LEVEL = """
@@ -39,11 +40,11 @@ won = "Broken."
 def figures() -> Iterator[Figure]:
     """A hint, cold and after a move."""
     session = LevelSession(loads(LEVEL, "ten-tents.toml"))
-    cold = _taken(session.hint)
+    cold = _taken(lambda: session.play(Hint()))
     yield Figure("a hint in a level, OM(3), 10 generals, cold", cold, 100, "ms")
     session.set(0, "retreat")
     session.dispatch()
-    moved = _taken(session.hint)
+    moved = _taken(lambda: session.play(Hint()))
     yield Figure("the same after a round of messages", moved, 10, "ms", "one traitor's messages sent")
 
 

@@ -352,13 +352,6 @@ class LevelGame(Game):
         hidden = crashes or position.tables.player.sees == "own-view"
         return None if hidden else cached_preview(playing, run, position.drafts)
 
-    def with_preview(self, position: Position, snapshot: Snapshot) -> Snapshot:
-        if snapshot.forecast or position.run.over or (self.level.board and not self.level.board.preview):
-            return snapshot
-        seen = self._preview(position)
-        judged = self._judge(position, seen)
-        return replace(snapshot, preview=seen, holds=judged.reached, why=judged.why)
-
     def _judge(self, position: Position, preview: Run[Any] | None) -> Judgement:
         playing, run = self.turns(position.stage), position.run
         if isinstance(task := playing.model, Task) and task.is_series and position.status in ("won", "between"):
@@ -413,7 +406,7 @@ class LevelGame(Game):
             fatal=None if won else self.oracle.fatal(position, limits),
             solutions=tuple(self.oracle.solve_stage(position, stage, limits) for stage in solved),
             snapshot=replace(
-                position.visible_snapshot, matters=shortest.matters if shortest and shortest.complete else None
+                position.snapshot, matters=shortest.matters if shortest and shortest.complete else None
             ),
             repaired=position.repaired,
             answers=position.answers,

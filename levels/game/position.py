@@ -420,14 +420,8 @@ class Position:
 
     @property
     def snapshot(self) -> Snapshot:
-        """The position for programs: unlike `visible_snapshot`, it does not wait for a forecast or a try."""
-        snapshot = self.game.with_preview(self, self.visible_snapshot)
-        return replace(snapshot, obstacle=self.obstacle) if self.hidden_conflict else snapshot
-
-    @property
-    def visible_snapshot(self) -> Snapshot:
         """What a board may show of the position."""
-        return visible_snapshot(self)
+        return _snapshot(self)
 
 
 @dataclass(frozen=True)
@@ -524,10 +518,6 @@ class Game(ABC):
 
     @abstractmethod
     def verdict_lines(self, position: Position, verdict: Any) -> tuple[str, ...]: ...
-
-    def with_preview(self, position: Position, snapshot: Snapshot) -> Snapshot:
-        """Add how the drafts would end to a snapshot, if that is only withheld until the forecast is on."""
-        return snapshot
 
     @abstractmethod
     def snapshot(self, position: Position, common: Snapshot) -> Snapshot:
@@ -633,7 +623,7 @@ def repaired(position: Position) -> Repaired | None:
 # Builds the snapshot of a position, from which its board is drawn.
 
 
-def visible_snapshot(position: Position) -> Snapshot:
+def _snapshot(position: Position) -> Snapshot:
     """The parts that every game has, completed by the game or the read-only view."""
     run, turns = position.run, position.turns
     tricks = preview.possible_forgeries(turns.model, run.now, position.batch) if position.tricks else {}

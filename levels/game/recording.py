@@ -261,9 +261,7 @@ def _outcome(final: Position) -> str:
 class RecordedPlay(Session):
     """A session whose position is a step of a `Recording`."""
 
-    loss = Shorthand(lambda now: now.loss)
     unrated = Shorthand(lambda now: now.unrated)
-    oracle_on = Shorthand(lambda now: now.oracle_on)
 
     def load_recording(
         self,

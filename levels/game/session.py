@@ -120,27 +120,18 @@ class Session:
     part = Shorthand(lambda now: now.part)
     turns = Shorthand(lambda now: now.turns)
     run = Shorthand(lambda now: now.run)
-    beginning = Shorthand(lambda now: now.beginning)
     batch = Shorthand(lambda now: now.batch)
     drafts = Shorthand(lambda now: now.drafts)
     undecided = Shorthand(lambda now: now.undecided)
-    notes = Shorthand(lambda now: now.notes)
     steps = Shorthand(lambda now: now.steps)
-    old = Shorthand(lambda now: now.old)
     moves = Shorthand(lambda now: now.moves)
     never = Shorthand(lambda now: now.never)
-    may_go_back = Shorthand(lambda now: now.may_go_back)
-    obstacle = Shorthand(lambda now: now.obstacle)
-    can_forge = Shorthand(lambda now: now.can_forge)
     question = Shorthand(lambda now: now.question)
     claims_that = Shorthand(lambda now: now.claims_that)
-    argued = Shorthand(lambda now: now.argued)
     missed = Shorthand(lambda now: now.missed)
     asking_costs = Shorthand(lambda now: now.asking_costs)
     stars = Shorthand(lambda now: now.stars)
-    repaired = Shorthand(lambda now: now.repaired)
     oracle = Shorthand(lambda now: now.oracle)
-    snapshot = Shorthand(lambda now: now.snapshot)
     slow = Shorthand(lambda now: now.game.slow)
     slow_board = Shorthand(lambda now: now.game.slow_board)
 
@@ -172,26 +163,11 @@ class Session:
     def dispatch(self) -> None:
         self._make(moves.Dispatch())
 
-    def empty(self) -> None:
-        self._make(moves.DeliverOld())
-
-    def finish(self) -> None:
-        self._make(moves.Finish())
-
-    def forge(self, place: int) -> None:
-        self._make(moves.Forge(place))
-
     def undo(self) -> None:
         self._make(moves.Undo())
 
-    def redo(self) -> None:
-        self._make(moves.Redo())
-
     def goto(self, node: int) -> None:
         self._make(moves.Goto(node))
-
-    def restart(self) -> None:
-        self._make(moves.Restart())
 
     def consult(self) -> None:
         self._make(moves.ToggleOracle())
@@ -202,24 +178,11 @@ class Session:
     def claim(self) -> None:
         self._make(moves.Claim())
 
-    def withdraw(self) -> None:
-        self._make(moves.Withdraw())
-
     def argue(self, number: int) -> None:
         self._make(moves.Argue(number))
 
     def next_stage(self) -> None:
         self._make(moves.NextStage())
-
-    def hint(self) -> str:
-        """Take the next hint, and return its text."""
-        self._make(moves.Hint(), answers=True)
-        return self.hints_shown[-1]
-
-    @property
-    def hints_shown(self) -> tuple[str, ...]:
-        """The hints taken at the current position."""
-        return play(self.step.position, moves.AskHints(), answers=False).hints if self.level else ()
 
     @property
     def debrief(self) -> Debrief:
@@ -232,11 +195,10 @@ class Session:
         if move.kind and move.kind == move.name and (reason := self.refusal(move.kind)):
             raise Refused(reason)
 
-    def _make(self, move: Move, answers: bool = False) -> Step:
+    def _make(self, move: Move) -> None:
         with self._lock:
-            self.commit(step := self.compute_step(move, answers=answers))
+            self.commit(self.compute_step(move, answers=False))
             self._show_cached()
-        return step
 
     def _show_cached(self) -> None:
         """Show the oracle's verdict if that needs no search."""
@@ -278,12 +240,8 @@ class LevelSession(Session):
     playing = Shorthand(lambda now: cast("PlayableStage", now.turns))
     tables = Shorthand(lambda now: now.tables)
     answers = Shorthand(lambda now: now.answers)
-    bet_place = Shorthand(lambda now: now.bet)
     bet_made = Shorthand(lambda now: now.score.bet)
     spent_by_stage = Shorthand(lambda now: now.score.spent)
-    wrong_checks = Shorthand(lambda now: now.score.wrong_checks)
-    wrong_numbers = Shorthand(lambda now: now.score.wrong_numbers)
-    false_claims = Shorthand(lambda now: now.score.false_claims)
     hints_used = Shorthand(lambda now: now.score.hints)
     shown_line = Shorthand(lambda now: now.score.shown_line)
     consulted = Shorthand(lambda now: now.score.consulted)

@@ -80,7 +80,7 @@ class PlainPlayer:
             label = random.choice(self.session.batch[0].options).label
             return orders_command(self.session, RUN if random.random() < 0.3 else label)
         lines = list(self.menu())
-        sends = board_of(self.session).act and not self.session.obstacle
+        sends = board_of(self.session).act and not self.session.step.position.obstacle
         return "go" if not lines or (sends and random.random() < 0.3) else random.choice(lines)
 
 

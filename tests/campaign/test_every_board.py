@@ -14,6 +14,7 @@ from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
 from levels.stage.snapshot import NOTES, SUSPICIONS
 from tests.levels.typed.ids import ON_A_BOARD
+from tests.sessions import previewed
 from tests.soak import soak_except, times_scale, without_pages
 from tests.tui.view.generals.exhibits.look import picture
 from tests.tui.view.generals.panels.reading import begun, ids, strings
@@ -107,7 +108,7 @@ def check(session: LevelSession, board: Board) -> None:
 def events_of_now(session: LevelSession, board: Board) -> None:
     """The chronicle is kept from one draft to the next: it must not be that of another moment."""
     log._cache = ()
-    anew = {panel.id: panel.body for panel in made(session.snapshot).panels}
+    anew = {panel.id: panel.body for panel in made(previewed(session)).panels}
     shown = [panel.body for panel in board.panels if panel.id == "chronicle"]
     has_log = session.level.board is None or session.level.board.shows("chronicle", session.stage)
     assert shown == [anew[id] for id in anew if id == "chronicle" and has_log]
@@ -146,7 +147,7 @@ def texts(board: Board) -> None:
 
 
 def places(session: LevelSession, board: Board) -> None:
-    scene = session.snapshot
+    scene = previewed(session)
     batch = () if scene.over else scene.batch
     shown = set()
     for item in items(board):

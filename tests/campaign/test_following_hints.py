@@ -12,6 +12,7 @@ from levels.option_text import option_text
 from levels.stage.task import ASK_AGAIN
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
 from tests.earlier_levels import number_claim_pack
+from tests.sessions import take_hint
 from tests.soak import seeds_for, soak_except
 from tui.view.game_board import board_of
 
@@ -74,7 +75,7 @@ class Follower(PlainPlayer):
     def _hint_after_loss(self) -> str:
         """Plain mode goes back before it gives a hint, but programs can ask at once."""
         copy = Session(position=self.session.step.position)
-        return [copy.hint() for _ in range(5)][-1]
+        return [take_hint(copy) for _ in range(5)][-1]
 
     def follow(self) -> Lines:
         for _ in range(MAX_HINTS):
@@ -218,7 +219,7 @@ def test_following_the_last_hint_wins_without_a_mistake(stage):
         session = opened(*stage)
         par = session.tables.goal.par
         assert wins(session, hasty)
-        assert session.wrong_checks == FAILED_RUNS.get(stage, 0)
+        assert session.step.position.score.wrong_checks == FAILED_RUNS.get(stage, 0)
         assert not par or session.spent_by_stage[-1] == par
 
 
@@ -233,4 +234,4 @@ def test_following_the_last_hint_wins_after_mistakes(stage):
 def test_the_last_hint_gives_the_number_for_a_claim():
     session = LevelSession(number_claim_pack().level("the-fourth-general"))
     assert wins(session, hasty=False)
-    assert (session.argued, session.wrong_numbers) == (True, 0)
+    assert (session.step.position.argued, session.step.position.score.wrong_numbers) == (True, 0)

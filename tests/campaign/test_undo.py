@@ -58,7 +58,9 @@ def moves_and_undos(player: PlainPlayer, random: Random) -> Lines:
         assert seen(session) != before or rejected, player.log
         assert player.reply.count("\n") > 1, player.log
         assert undone <= count, player.log
-    if session.may_go_back and not any(each.sealed for each in session.step.position.node.ancestors()):
+    if session.step.position.may_go_back and not any(
+        each.sealed for each in session.step.position.node.ancestors()
+    ):
         assert seen(session) == start, player.log
     if "again" not in player.log:
         for _ in range(undone):

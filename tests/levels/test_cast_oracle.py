@@ -11,7 +11,7 @@ from engine.oracle.ask import ask
 from engine.oracle.question import Answer, Question, SearchLimits
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
-from levels.game.moves import AskVerdict, Dispatch, NextStage, from_record
+from levels.game.moves import AskVerdict, Dispatch, Finish, NextStage, Restart, from_record
 from levels.game.session import LevelSession
 from levels.stage.agents import MAX_AGENT_STATES, agents
 from levels.stage.playable import PlayableStage
@@ -22,6 +22,7 @@ from levels.war_room import Sandbox, Setting, open_war_room
 from levels.war_room.opening import replay_war_room, resume_war_room
 from levels.war_room.setting import controllers_by_owner
 from tests.levels.samples import TWO_ROUNDS
+from tests.sessions import previewed
 from tui.cli.commands.simulate import simulate
 
 ARMY = """\
@@ -290,7 +291,7 @@ def test_previews_do_not_reveal_the_oracles_moves() -> None:
     session = LevelSession(loads(BESIDE.format(mine=0, his=6) + PREVIEW, "beside.toml"))
     for place in range(3):
         session.set(place, "retreat")
-    seen = session.snapshot.preview
+    seen = previewed(session).preview
     assert seen is not None
     spoken = [c for c, pick in zip(seen.choices, seen.picks, strict=True) if c.owner == "traitor:6"]
     assert spoken
@@ -340,7 +341,7 @@ def to_the_end(session: Sandbox) -> None:
             if choice.subject.kind == "decision":
                 session.set(place, choice.options[choice.honest].label)
         session.dispatch()
-    session.finish()
+    session.play(Finish())
 
 
 @pytest.mark.parametrize("part", PARTS)
@@ -391,7 +392,7 @@ def test_any_move_that_the_cast_responds_to_is_precomputed(move: Any, monkeypatc
         for each in (session, other):
             each.dispatch()
     assert session.step.position.is_slow(move)
-    getattr(other, move)()
+    other.move({"move": move})
     step = session.compute_step(from_record({"move": move}))
     monkeypatch.setattr(Oracle, "pick", never)
     session.commit(step)
@@ -418,7 +419,7 @@ def test_an_oracle_that_opens_the_next_stage_is_precomputed(monkeypatch: pytest.
     assert session.run.picks
     begun = session.run.picks
     # The beginning is known: to begin again makes nobody think either.
-    session.restart()
+    session.play(Restart())
     assert session.run.picks == begun
 
 
@@ -429,7 +430,7 @@ def test_cancelling_while_opening_leaves_the_game_unchanged(tmp_path: Path) -> N
         open_war_room(setting, home=home, limits=SearchLimits(stop=lambda: True))
     assert not (tmp_path / "transcripts").exists()
     session = open_war_room(setting, home=home)
-    session.finish()
+    session.play(Finish())
     (file,) = (tmp_path / "transcripts").iterdir()
     before = file.read_bytes()
     with pytest.raises(Stopped):
@@ -443,7 +444,7 @@ def test_a_preview_never_starts_a_search(monkeypatch: pytest.MonkeyPatch) -> Non
     session = LevelSession(loads(BETWEEN + PREVIEW, "between.toml"))
     monkeypatch.setattr(Oracle, "pick", never)
     session.set(0, "retreat")
-    assert session.snapshot.preview is not None
+    assert previewed(session).preview is not None
 
 
 def test_the_oracle_can_play_every_role_except_nature() -> None:

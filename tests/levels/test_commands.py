@@ -337,7 +337,7 @@ def test_a_saved_game_resumes_only_on_its_own_level(here: Path) -> None:
     (unfinished,) = home.progress().unfinished
     again = resume(unfinished.path, level, home)
     assert again.drafts == {0: "retreat"}
-    assert again.snapshot.spent == {"lies": 1}
+    assert again.step.position.snapshot.spent == {"lies": 1}
     again.dispatch()
     assert again.status == "between"
     win(again)

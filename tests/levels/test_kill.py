@@ -23,6 +23,7 @@ from levels.game.session import LevelSession
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.earlier_levels import number_claim_pack
+from tests.sessions import hints_shown
 from tests.soak import soak
 
 pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="Windows has neither SIGKILL nor fork")
@@ -88,6 +89,7 @@ from levels.store.home import Home
 from levels.store.recorder import Busy
 from levels.stage.playable import PlayableStage
 from tests.earlier_levels import number_claim_pack
+from tests.sessions import hints_shown
 
 pack = number_claim_pack()
 
@@ -97,7 +99,7 @@ def say(**what):
 
 def stands(match, home):
     return dict(status=match.status, stage=match.stage, picks=list(match.run.picks), warning=home.warning,
-                drafts=sorted(match.drafts.items()), hints=match.hints_shown,
+                drafts=sorted(match.drafts.items()), hints=hints_shown(match),
                 predicted=sorted(match.step.position.predicted.items()))
 
 def play(order):
@@ -208,7 +210,7 @@ def stands(session: LevelSession) -> dict[str, Any]:
         "stage": session.stage,
         "picks": session.run.picks,
         "drafts": sorted(session.drafts.items()),
-        "hints": session.hints_shown,
+        "hints": hints_shown(session),
         "predicted": sorted(session.step.position.predicted.items()),
         "warning": "",
     }

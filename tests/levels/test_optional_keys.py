@@ -118,7 +118,7 @@ def test_a_repair_defeats_the_same_attack(id, change, after):
 def test_a_repair_that_changes_nothing_repeats_the_outcome(id):
     game = LevelSession(level_with(stage_of(id, repair={"scenario": {}, "says": "The same."})))
     follow(game)
-    assert game.repaired.after == game.repaired.before
+    assert game.step.position.repaired.after == game.step.position.repaired.before
 
 
 def test_a_repair_reports_agreement_if_the_goal_is_not_a_property():
@@ -126,7 +126,7 @@ def test_a_repair_reports_agreement_if_the_goal_is_not_a_property():
         level_with(stage_of("duelling-proposers", 1, repair={"scenario": {}, "says": "The same."}))
     )
     follow(game)
-    assert game.repaired.before == "A1, A2 and A3 accepted RETREAT at 4"
+    assert game.step.position.repaired.before == "A1, A2 and A3 accepted RETREAT at 4"
 
 
 def test_a_repair_repeats_the_steps_of_a_scheduler():
@@ -141,7 +141,7 @@ def test_a_repair_repeats_the_steps_of_a_scheduler():
         submit(game, game.batch[0].options[-1].label)
     while game.status == "playing":
         submit(game, game.batch[0].option(None).label)
-    assert game.repaired.after == game.repaired.before
+    assert game.step.position.repaired.after == game.step.position.repaired.before
 
 
 def test_variants_rename_generals_in_the_new_texts():

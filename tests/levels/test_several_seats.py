@@ -10,6 +10,7 @@ from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
 from levels.stage.advice import claims
 from tests.levels.samples import TWO_SEATS
+from tests.sessions import hints_shown, take_hint
 from tests.tui.view.generals.panels.reading import cells, panel
 from tui.view.game_board import board_of
 from tui.view.reports.certification import certify
@@ -105,15 +106,15 @@ def test_a_transcript_replays_to_the_same_result() -> None:
 def test_hints_lead_through_both_seats() -> None:
     session = opened()
     for _ in range(3):
-        session.hint()
-    assert session.hints_shown[-1] == "Seat 1 of 2: C."
+        take_hint(session)
+    assert hints_shown(session)[-1] == "Seat 1 of 2: C."
     lost = took("L1", "L2")
-    lost.hint()
-    assert "At the start you could" in lost.hints_shown[-1]
+    take_hint(lost)
+    assert "At the start you could" in hints_shown(lost)[-1]
     second = took("L4")
     for _ in range(3):
-        second.hint()
-    assert second.hints_shown[-1] == "Seat 2 of 2: C."
+        take_hint(second)
+    assert hints_shown(second)[-1] == "Seat 2 of 2: C."
 
 
 @pytest.mark.parametrize(

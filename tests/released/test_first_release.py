@@ -23,6 +23,7 @@ from levels.format.io.files import TextFile
 from levels.format.load import load, loads
 from levels.format.upgrade import archived_levels
 from levels.game.move_rules import Refused
+from levels.game.moves import Finish
 from levels.game.opening import EARLIER, Replayed, open_session, replay, resume
 from levels.game.session import LevelSession
 from levels.store.home import Home
@@ -144,7 +145,7 @@ def test_unfinished_games_resume(home: Home) -> None:
     session.dispatch()
     assert session.status == "won"
     sandbox = resume_war_room(home.transcripts / "war-room-0002.jsonl", home)
-    sandbox.finish()
+    sandbox.play(Finish())
     assert sandbox.status == "over"
 
 
@@ -239,7 +240,7 @@ def test_a_new_game_stores_the_play_digest_in_format_1(tmp_path: Path) -> None:
     home = Home(tmp_path)
     session = open_session(level, home=home)
     assert isinstance(session, LevelSession)
-    session.dispatch() if session.obstacle is None else session.set(0, "attack")
+    session.dispatch() if session.step.position.obstacle is None else session.set(0, "attack")
     (path,) = home.transcripts.iterdir()
     header = json.loads(path.read_text(encoding="utf-8").splitlines()[0])
     assert (header["format"], header["digest"]) == (1, level.play_digest)

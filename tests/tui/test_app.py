@@ -116,7 +116,7 @@ async def test_enter_places_the_selected_bet(small_app: Make) -> None:
     async with app.run_test(size=SMALL) as pilot:
         assert footer(app)["enter"] == "bet and begin"
         await pilot.press("down", "down", "down", "up", "enter")
-        assert match_of(app).bet_place == 1
+        assert match_of(app).step.position.bet == 1
 
 
 @pytest.mark.soak
@@ -125,7 +125,7 @@ async def test_bet_is_picked_and_confirmed_with_the_mouse(small_app: Make) -> No
     async with app.run_test(size=SMALL) as pilot:
         await pilot.click(Choices, offset=(4, 2))
         await pilot.click(KeyLine, offset=(2, 0))
-        assert match_of(app).bet_place == 2
+        assert match_of(app).step.position.bet == 2
 
 
 # Playing.

@@ -86,8 +86,8 @@ async def test_a_key_costs_the_same_late_in_a_game(tmp_path, name):
 
 @pytest.mark.soak
 def test_an_empty_line_builds_one_board_and_prints_one_story(tmp_path, monkeypatch):
-    built, counts, snapshot = [], [], Position.visible_snapshot.fget
-    monkeypatch.setattr(Position, "visible_snapshot", property(lambda self: built.append(1) or snapshot(self)))
+    built, counts, snapshot = [], [], Position.snapshot.fget
+    monkeypatch.setattr(Position, "snapshot", property(lambda self: built.append(1) or snapshot(self)))
     session, out = play_plain(BY_NAME["cluster, empty lines"], 3, tmp_path, lambda _: counts.append(len(built)))
     assert session.run.now.steps > 600
     assert counts == [2, 3, 4, 5]

@@ -10,6 +10,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.game.session import Session
 from levels.store.home import Home
+from tests.sessions import hints_shown
 from tests.tui.test_app import SMALL, settled, status
 from tui.app.modes.watch import MAX_MISSING_POLLS, FileErrors, WatchingApp
 from tui.app.screens.board.briefing import BriefingScreen
@@ -117,7 +118,7 @@ async def test_requested_hints_survive_a_reload(watch: Callable[[str], WatchingA
         await saved(app, pilot, LEVEL.replace("generals = 7", "generals = 8"))
         await settled(app, pilot)
         assert [move["move"] for move in app._moves] == made
-        assert len(play_of(app).hints_shown) == 1
+        assert len(hints_shown(play_of(app))) == 1
 
 
 async def test_unchanged_file_is_not_reloaded(

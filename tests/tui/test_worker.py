@@ -10,6 +10,7 @@ from textual import events
 from textual.app import App
 
 from engine.oracle.question import SearchLimits
+from levels.game.moves import Hint
 from levels.game.session import Session
 from levels.stage.turns import Stopped
 from tests.tui.app.screens.board.test_oracle import quick, until
@@ -75,7 +76,7 @@ async def test_the_guard_notices_the_oracle_on_the_ui_thread(
     async with player(tmp_path, pack=PACK, lesson=(), start="lies") as traitor:
         await traitor.begin()
         assert not ui_thread_calls
-        traitor.screen.call_later(traitor.session.hint)
+        traitor.screen.call_later(lambda: traitor.session.play(Hint()))
         await traitor.settled()
     assert {call.split()[0] for call in ui_thread_calls} >= {"play", "solve", "ask"}
     ui_thread_calls.clear()

@@ -30,9 +30,9 @@ def board_of(source: Position | Step | Session) -> Board:
     )
     position = step.position
     if step.searched:
-        return build_board(position, replace(position.visible_snapshot, thought=step.searched))
+        return build_board(position, replace(position.snapshot, thought=step.searched))
     if Board not in position.cache:
-        position.cache[Board] = build_board(position, position.visible_snapshot)
+        position.cache[Board] = build_board(position, position.snapshot)
     board: Board = position.cache[Board]
     return board
 

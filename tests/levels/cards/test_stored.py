@@ -34,6 +34,7 @@ from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.levels.cards.examples import nights, supper
 from tests.levels.lecture.hall.test_show import WITH_NIGHTS
+from tests.sessions import take_hint
 from tests.soak import soak_except
 from tui.plain import Ended, PlainGame
 
@@ -213,7 +214,7 @@ def test_a_hint_reports_its_progress_and_can_be_cancelled(searches):
     progress = []
     with pytest.raises(Stopped):
         session.play(moves.Hint(), SearchLimits(stop=lambda: bool(progress), on_progress=progress.append))
-    assert session.hint()
+    assert take_hint(session)
 
 
 @pytest.mark.parametrize("scripted", [True, False])

@@ -238,7 +238,7 @@ def test_without_move_hints_a_false_claim_does_not_offer_the_solution():
     write_head("shared-seals", more="move_hints = false\n")
     game = attempt("shared-seals", "week")
     game.play(moves.Claim())
-    assert (game.false_claims, game.step.position.missed) == (1, None)
+    assert (game.step.position.score.false_claims, game.step.position.missed) == (1, None)
 
 
 def test_the_handout_says_how_points_are_earned():

@@ -14,6 +14,7 @@ from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.game.session import LevelSession
 from tests.levels.cards.examples import SUPPER
+from tests.sessions import take_hint
 from tests.soak import soak_except
 from tui.cli.entry import run
 
@@ -57,7 +58,7 @@ def test_solutions_cannot_be_read_but_hints_and_check_still_use_them(hand_out, c
             assert not any(ANSWERS.search(archive.read(name)) for name in archive.namelist()), file
     assert list(map(has_solution, FILES)) == [True, True, True, False]
     game = LevelSession(open_pack("out/ada.assignment").level("supper"))
-    assert "add “Send COME”" in [game.hint() for _ in range(3)][-1]
+    assert "add “Send COME”" in [take_hint(game) for _ in range(3)][-1]
     assert open_pack("week.pack").texts["supper.toml"] == open_pack("week").texts["supper.toml"]
     assert run(["check", "week.pack"]) == 0
 
@@ -73,7 +74,7 @@ def test_by_default_no_file_has_a_solution_of_the_lecturers(hand_out, capsys):
         assert not ANSWERS.search(f"{texts['supper.toml']}{texts['mine.toml']}".encode()), file
     assert "solution" in open_pack("out/ada.assignment").level("march-at-dawn").data["night"][0]
     game = LevelSession(open_pack("out/ada.assignment").level("supper"))
-    assert "Send COME" not in "".join(game.hint() for _ in range(3))
+    assert "Send COME" not in "".join(take_hint(game) for _ in range(3))
     assert run(["check", "week.pack"]) == 0
     assert run(["assign", "week", "--roster", "class.csv", "--key-file", "key", "-o", "from-folder"]) == 0
     assert Path("from-folder/ada.assignment").read_bytes() == Path("out/ada.assignment").read_bytes()

@@ -15,6 +15,7 @@ from tests.earlier_levels import earlier_level, number_claim_pack
 from tests.levels.samples import LEVEL
 from tests.levels.stages import at_stage
 from tests.quick_wins import quick_wins
+from tests.sessions import take_hint
 from tests.soak import soak_except, without_pages
 from tui.view.game_board import board_of
 
@@ -67,11 +68,11 @@ def test_a_draft_is_free_and_reversible_until_dispatched() -> None:
     session.set(0, "L1")
     session.dispatch()
     session.set(0, "retreat")
-    assert session.snapshot.spent == {"lies": 1}
+    assert session.step.position.snapshot.spent == {"lies": 1}
     assert session.run.spent() == {"lies": 0} or session.run.spent() == {}
     session.undo()
-    assert session.snapshot.spent == {"lies": 0}
-    session.redo()
+    assert session.step.position.snapshot.spent == {"lies": 0}
+    session.play(moves.Redo())
     assert session.drafts == {0: "retreat"}
     session.undo()
     session.undo()
@@ -156,7 +157,7 @@ def test_a_stage_without_undo_can_only_be_restarted() -> None:
     assert session.status == "lost"
     assert session.refusal("undo") == "Moves cannot be undone in this stage."
     assert session.debrief.fatal is None
-    session.restart()
+    session.play(moves.Restart())
     assert session.status == "playing"
 
 
@@ -198,7 +199,7 @@ def test_a_correctly_argued_claim_wins_even_after_a_loss() -> None:
     session.claim()
     assert session.status == "arguing"
     assert session.refusal("undo") == "Answer the question first, or take the claim back."
-    session.withdraw()
+    session.play(moves.Withdraw())
     assert session.status == "lost"
     session.claim()
     session.argue(2)
@@ -237,7 +238,12 @@ def test_a_claim_that_the_oracle_cannot_judge_costs_nothing(changes: dict[str, s
     assert session.feedback.startswith(
         f"The game could not work out whether it can be done. This costs you nothing. {why}"
     )
-    assert (session.status, session.false_claims, session.wrong_numbers, session.missed) == (
+    assert (
+        session.status,
+        session.step.position.score.false_claims,
+        session.step.position.score.wrong_numbers,
+        session.missed,
+    ) == (
         "playing",
         0,
         0,
@@ -251,7 +257,7 @@ def test_a_false_claim_is_rejected_when_honest_play_wins() -> None:
     session.claim()
     session.argue(2)
     assert session.feedback == "It can be done."
-    assert session.false_claims == 1
+    assert session.step.position.score.false_claims == 1
 
 
 def test_a_wrong_number_or_false_claim_costs_the_second_star_unless_tries_are_free() -> None:
@@ -277,18 +283,18 @@ def test_a_wrong_number_or_false_claim_costs_the_second_star_unless_tries_are_fr
 
 def test_par_is_hidden_wherever_a_claim_is_allowed_until_the_end() -> None:
     session = opened("retreat-to-be-safe")
-    assert session.snapshot.par == "par hidden"
+    assert session.step.position.snapshot.par == "par hidden"
     session.set(0, "L1")
     session.dispatch()
     session.set(0, "retreat")
     session.dispatch()
-    assert session.snapshot.par == "par 1"
-    assert opened("last-word").snapshot.par == "par 1"
+    assert session.step.position.snapshot.par == "par 1"
+    assert opened("last-word").step.position.snapshot.par == "par 1"
 
 
 def test_a_hint_and_a_lost_bet_cost_the_third_star() -> None:
     session = opened("retreat-to-be-safe")
-    texts = [session.hint() for _ in range(4)]
+    texts = [take_hint(session) for _ in range(4)]
     assert len(set(texts)) == 3
     assert texts[2] == texts[3] == "Your seat: L1."
     session.set(0, "L1")
@@ -339,7 +345,7 @@ def test_a_table_with_a_wrong_cell_is_rejected_but_keeps_its_cells() -> None:
         session.set(place, choice.options[choice.honest].label)
     session.dispatch()
     assert session.status == "between"
-    assert session.wrong_checks == 1
+    assert session.step.position.score.wrong_checks == 1
 
 
 def test_a_refuted_rule_and_a_missing_world_are_refused() -> None:
@@ -356,7 +362,7 @@ def test_a_refuted_rule_and_a_missing_world_are_refused() -> None:
 
 def test_oral_messages_cannot_be_forged() -> None:
     with pytest.raises(Refused, match="No letter here has a loyal general's seal"):
-        opened("retreat-to-be-safe").forge(0)
+        opened("retreat-to-be-safe").play(moves.Forge(0))
 
 
 def test_unknown_moves_are_refused() -> None:
@@ -424,9 +430,9 @@ def test_undoing_a_capture_puts_the_letter_back_at_the_gate() -> None:
     assert session.status == "lost"
     session.undo()
     assert session.drafts == {}
-    assert session.snapshot.spent == {"captures": 0}
+    assert session.step.position.snapshot.spent == {"captures": 0}
     assert board_of(session).act == ""
-    session.redo()
+    session.play(moves.Redo())
     assert session.status == "lost"
     session.goto(session.debrief.fatal)
     assert session.drafts == {}

@@ -18,6 +18,7 @@ from levels.generals.tasks.cases import Cases
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.levels.stages import at_stage, win
+from tests.sessions import previewed, take_hint
 from tests.soak import soak_except
 from tui.cli.entry import run
 from tui.plain import Ended, PlainGame
@@ -89,7 +90,7 @@ def test_moving_on_wins_the_stage_and_costs_the_last_star(stage):
     game.play(moves.MoveOn())
     assert game.status in ("between", "won")
     assert ending(game.step).headline
-    assert "in a row" not in game.snapshot.why
+    assert "in a row" not in previewed(game).why
     win(game)
     assert [star.earned for star in game.debrief.stars] == [True, True, False]
     assert game.stars[2].why == "you moved on before the end of a series"
@@ -121,7 +122,7 @@ def test_a_corrected_answer_is_not_enough_and_a_later_mistake_does_no_harm():
 
 def test_no_star_is_promised_once_it_is_lost():
     game = at_stage(LEVEL, 1)
-    game.hint()
+    take_hint(game)
     assert board_of(one_right(game)).stake == "The rest is practice: you may move on"
 
 

@@ -77,7 +77,7 @@ def test_the_board_says_what_a_wrong_decision_costs(free: Any, terms: str, stars
     assert board_of(session).terms == terms
     session.set(0, "retreat" if session.tables.reference.picks[0] == "attack" else "attack")
     session.dispatch()
-    session.restart()
+    session.play(moves.Restart())
     follow(session)
     assert sum(star.earned for star in session.stars) == stars
 

@@ -6,7 +6,7 @@ import pytest
 
 from levels.certification.reference_play import follow
 from levels.game.move_rules import Refused
-from levels.game.moves import AskLosingMove, AskVerdict, AskVerdictAt
+from levels.game.moves import AskLosingMove, AskVerdict, AskVerdictAt, Hint, Redo, Restart
 from levels.game.recording import UNTOLD, RecordedLevel
 from levels.game.session import LevelSession
 from levels.stage.advice import solver_cache
@@ -62,7 +62,7 @@ def test_every_move_is_a_step_including_undone_ones() -> None:
     assert play.feedback == "Step 1 of 7: the beginning. The bet: “the first”."
     seen = [play.run.picks]
     while play.refusal("redo") is None:
-        play.redo()
+        play.play(Redo())
         seen.append(play.run.picks)
     assert seen == [(), (0,), (0, 1), (0,), (0, 0), (0, 0, 0), (0, 0, 0, 0)]
     assert play.feedback == "Step 7 of 7: letter 4: let through. Lost."
@@ -79,7 +79,7 @@ def test_the_oracle_marks_winnable_steps_and_the_losing_move() -> None:
     assert [step.verdict for step in course(play).steps] == [needs, needs, "lost", needs, needs, needs, "lost"]
     assert [line.text for line in course(play).below] == ["It would win with letter 4: capture."]
     play.play(AskLosingMove())
-    assert play.loss == 6
+    assert play.step.position.loss == 6
     play.goto(5)
     assert play.oracle == ("winnable, 1 more capture",)
     assert [step.loses for step in course(play).steps] == [False] * 6 + [True]
@@ -117,13 +117,19 @@ def test_a_won_game_shows_its_result_and_stages() -> None:
     play.goto(4)
     assert play.feedback.endswith("Won, with 3 stars.")
     play.play(AskLosingMove())
-    assert play.loss is None
+    assert play.step.position.loss is None
 
 
 def test_a_replay_is_read_only_and_costs_no_star() -> None:
     play = recorded(captured(*LOST)[1])
     assert play.moves == {"redo", "consult"}
-    for act in (play.dispatch, play.restart, play.hint, play.claim, lambda: play.set(0, "capture")):
+    for act in (
+        play.dispatch,
+        lambda: play.play(Restart()),
+        lambda: play.play(Hint()),
+        play.claim,
+        lambda: play.set(0, "capture"),
+    ):
         with pytest.raises(Refused, match="This is a replay"):
             act()
     with pytest.raises(Refused, match="no such step"):
@@ -137,7 +143,7 @@ def test_a_replay_of_an_unsolved_level_reveals_no_more_than_the_debrief() -> Non
         play.consult()
     assert (play.oracle, course(play).below) == (None, ())
     play.play(AskLosingMove())
-    assert play.loss == 6
+    assert play.step.position.loss == 6
 
 
 @pytest.mark.soak
@@ -150,13 +156,13 @@ def test_an_unwinnable_level_shows_a_losing_move_only_in_quiet_mode() -> None:
     for quiet, loss in ((True, 1), (False, None)):
         play = recorded(moves, "three-all", quiet)
         play.play(AskLosingMove())
-        assert play.loss == loss
+        assert play.step.position.loss == loss
 
 
 def test_an_illegal_move_ends_the_replay_with_a_message() -> None:
     moves = [*captured("let through")[1], {"move": "redo"}, {"move": "dispatch"}]
     play = recorded(moves)
-    play.redo()
+    play.play(Redo())
     assert play.refusal("redo") == "This is the last step."
     assert "Move 4 of the file cannot be made: There is nothing to redo." in play.feedback
 

@@ -21,6 +21,7 @@ from levels.game.session import LevelSession
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.levels.stages import win
+from tests.sessions import take_hint
 from tests.soak import soak
 from tui.cli.entry import run
 
@@ -83,7 +84,7 @@ def test_a_night_is_reopened_with_the_orders_that_won_it():
     assert par.invitation(session.step.position) == "Can you win it with 4 lines instead of 5, for a star?"
     session.play(moves.Retry())
     assert (session.status, session.run.now.orders) == ("playing", orders)
-    assert "delete line 2" in [session.hint() for _ in range(3)][-1]
+    assert "delete line 2" in [take_hint(session) for _ in range(3)][-1]
     _stage(session, session.tables.reference)
     assert par.short_orders(session.step.position) == "4 lines, as short as the best known"
     with pytest.raises(Refused):
@@ -113,7 +114,7 @@ def test_nudges_are_free_except_in_homework(homework, hints, unaided):
     session = LevelSession(LEVEL.as_homework() if homework else LEVEL)
     for taken in range(hints):
         assert session.step.position.next_hint_is_free == (taken < 2 and not homework)
-        session.hint()
+        take_hint(session)
     win(session)
     assert earned(session) == [True, True, unaided]
 

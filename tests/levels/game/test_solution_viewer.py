@@ -10,6 +10,7 @@ from engine.model.machine import LEVEL_RULES
 from engine.oracle.question import DEFAULT_LIMITS
 from levels.format.load import loads
 from levels.game.move_rules import MOVES, Refused
+from levels.game.moves import Forge, Hint, Redo, Restart
 from levels.game.opening import replay
 from levels.game.position import Viewing
 from levels.game.session import LevelSession, Session
@@ -46,7 +47,14 @@ def seats(**given: Any) -> LevelSession:
 
 def stand(session: LevelSession) -> tuple[Any, ...]:
     """All of a match that a player could tell apart."""
-    return session.run.picks, dict(session.drafts), session.status, session.stage, session.steps, session.notes
+    return (
+        session.run.picks,
+        dict(session.drafts),
+        session.status,
+        session.stage,
+        session.steps,
+        session.step.position.notes,
+    )
 
 
 @pytest.mark.parametrize("make", [two_rounds, seats])
@@ -58,7 +66,7 @@ def test_the_missed_solution_steps_through_to_a_win(make: Any) -> None:
     steps = 0
     while watching.refusal("redo") is None:
         assert board_of(watching).panels
-        watching.redo()
+        watching.play(Redo())
         steps += 1
     assert steps == len(list(labels_along(session.playing, session.solution_of(0).run)))
     assert watching.run.over
@@ -93,12 +101,12 @@ def test_the_viewer_is_read_only() -> None:
     for act in (
         lambda: watching.set(0, "L1"),
         watching.dispatch,
-        watching.hint,
+        lambda: watching.play(Hint()),
         watching.consult,
         watching.claim,
-        watching.restart,
+        lambda: watching.play(Restart()),
         lambda: watching.bet(0),
-        lambda: watching.forge(0),
+        lambda: watching.play(Forge(0)),
         watching.next_stage,
     ):
         with pytest.raises(Refused):
@@ -133,7 +141,7 @@ def test_its_board_offers_no_moves(make: Any) -> None:
             assert "etter key" not in panel.help
         if watching.refusal("redo"):
             break
-        watching.redo()
+        watching.play(Redo())
     watching.goto(0)
     helps = {panel.id: panel.help for panel in board_of(watching).panels}
     assert offered
@@ -192,7 +200,7 @@ def test_a_missed_solution_belongs_to_its_stage() -> None:
     watching = watch(session)
     assert watching.stage == 1
     while watching.refusal("redo") is None:
-        watching.redo()
+        watching.play(Redo())
     assert watching.turns.judge(watching.run).reached
 
 
@@ -227,7 +235,7 @@ def test_a_solution_from_another_copy_of_the_stage_is_replayed() -> None:
     line = other.dispatch(other.begin(), {0: "retreat"})
     watching = Session(position=view_solution(session.step.position, line, "a line", DEFAULT_LIMITS))
     assert watching.run.model is not line.model
-    watching.redo()
+    watching.play(Redo())
     assert watching.run.picks == line.picks
 
 
@@ -258,6 +266,6 @@ def test_watching_again_restarts_the_solution() -> None:
     session.claim()
     session.argue(1)
     watching = watch(session)
-    watching.redo()
+    watching.play(Redo())
     assert watching.run.picks
     assert watch(session).run.picks == ()

@@ -69,7 +69,7 @@ def test_right_answers_in_a_row_win_with_the_oracles_proof():
     answer(session)
     assert session.status == "playing"
     answer(session)
-    assert (session.status, session.argued) == ("won", True)
+    assert (session.status, session.step.position.argued) == ("won", True)
     assert session.stars[0].why == "shown to be impossible"
     assert session.play(moves.AskDebrief()).debrief.proof
 

@@ -12,6 +12,7 @@ from levels.game.moves import NextStage
 from levels.game.session import LevelSession
 from levels.generals.tasks.day import DayState, FaultInjectionTask
 from levels.stage.task import Repaired
+from tests.sessions import previewed
 from tests.soak import soak
 from tests.tui.view.generals.panels.reading import cells, grid, opened
 from tui.plain.game import interlude
@@ -80,10 +81,10 @@ def test_the_remaining_probability_is_shown_during_the_day() -> None:
     session = opened("toss-a-coin")
     chances = []
     for step in ("delay 1", "delay 3"):
-        chances.append(session.snapshot.why)
+        chances.append(previewed(session).why)
         session.set(0, step)
         session.dispatch()
-    chances.append(session.snapshot.why)
+    chances.append(previewed(session).why)
     assert [why.split()[-1] for why in chances] == ["1", "1/2", "1/4"]
 
 

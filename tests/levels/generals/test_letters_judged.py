@@ -82,7 +82,7 @@ def test_an_unsafe_decision_costs_a_star_and_restarts_the_night() -> None:
     session.set(0, "attack")
     session.dispatch()
     assert session.status == "playing"
-    assert session.wrong_checks == 1
+    assert session.step.position.score.wrong_checks == 1
     assert not any("vote" in panel.id for panel in board_of(session).panels)
     session.set(0, "retreat")
     session.dispatch()
@@ -138,7 +138,7 @@ def test_the_stranger_says_what_is_missing() -> None:
     session.set(0, "yes")
     with pytest.raises(Refused, match="Lay two letters on the table"):
         session.dispatch()
-    assert session.wrong_checks == 0
+    assert session.step.position.score.wrong_checks == 0
     session.set(3, "yes")
     session.dispatch()
     assert "different days" in session.feedback

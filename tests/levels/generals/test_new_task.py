@@ -12,6 +12,7 @@ from levels.format.level_schema import schema
 from levels.format.load import loads
 from levels.game.session import LevelSession
 from tests.levels.generals.added import quorum, quorum_view
+from tests.sessions import take_hint
 from tui.cli.commands.check import check_paths
 from tui.view.game_board import board_of
 from tui.view.reports.certification import certify
@@ -64,7 +65,7 @@ def test_its_level_passes_certification() -> None:
 def test_it_can_be_played_with_hints_and_drawn() -> None:
     session = LevelSession(loads(LEVEL, "two-archives.toml"))
     assert session.playing.sentence == "Every read sees the last write"
-    assert session.hint() == "The two numbers must come to more than 3."
+    assert take_hint(session) == "The two numbers must come to more than 3."
     session.set(0, "1")
     session.set(1, "2")
     assert board_of(session).panels[0].title == "Copies"

@@ -10,6 +10,7 @@ from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.game.session import LevelSession
 from tests.levels.game.asking import hints_taken
+from tests.sessions import take_hint
 
 ARCHITECT = """\
 format = 1
@@ -59,9 +60,9 @@ def test_a_rejected_plan_costs_nothing_and_gets_a_reason() -> None:
     assert session.spent_by_stage == ()
     # The knobs stay where they were, and the price follows them.
     assert session.drafts == {0: "4", 1: "1"}
-    assert session.snapshot.spent == {"words": 9}
+    assert session.step.position.snapshot.spent == {"words": 9}
     session.set(0, "7")
-    assert session.snapshot.spent == {"words": 36}
+    assert session.step.position.snapshot.spent == {"words": 36}
 
 
 def test_a_plan_over_budget_is_refused_before_judging() -> None:
@@ -76,7 +77,7 @@ def test_hints_lead_to_the_cheapest_plan() -> None:
     session = LevelSession(loads(ARCHITECT, "a.toml"))
     solution = session.solution_of(0)
     for _ in range(9):
-        third = [session.hint() for _ in range(3)][-1]
+        third = [take_hint(session) for _ in range(3)][-1]
         if third == "This plan is right. Submit it.":
             break
         shown = hints_taken(session)[-1]

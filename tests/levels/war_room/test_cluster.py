@@ -87,7 +87,7 @@ def test_a_rewound_run_branches_only_where_it_differs():
     wait(session, 400)
     session.play(moves.Interfere("crash leader"))
     crashed = session.step.position.node
-    session.restart()
+    session.play(moves.Restart())
     wait(session, 400)
     assert session.step.position.tree.next is crashed
     session.play(moves.Interfere("split S2 S3"))

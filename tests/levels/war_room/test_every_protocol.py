@@ -9,6 +9,7 @@ import pytest
 from engine.protocols import PROTOCOLS
 from levels.format.io.sanitize import is_clean
 from levels.game.move_rules import Refused
+from levels.game.moves import DeliverOld, Finish, Redo
 from levels.game.position import REQUIRED
 from levels.stage.snapshot import NOTES, MoveKind
 from levels.store.transcript import move_error
@@ -156,11 +157,11 @@ def act(session: Sandbox, coin: Random) -> None:
         if dice < 0.08 or session.over:
             session.undo()
         elif dice < 0.12:
-            session.redo()
+            session.play(Redo())
         elif dice < 0.16:
             session.goto(coin.choice(session.steps).node)
         elif dice < 0.2:
-            session.empty()
+            session.play(DeliverOld())
         elif dice < 0.45 and batch:
             place = coin.randrange(len(batch))
             session.set(place, coin.choice(batch[place].options).label)
@@ -195,7 +196,7 @@ def test_a_game_can_be_finished_honestly_and_debriefed(id: str) -> None:
     session = Sandbox(usual(id))
     moves: set[MoveKind] = set(session.moves)
     if "finish" in moves:
-        session.finish()
+        session.play(Finish())
     assert session.over or session.feedback
     if session.over:
         debrief = session.debrief

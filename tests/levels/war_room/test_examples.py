@@ -71,7 +71,10 @@ def test_the_rumour_reaches_everyone_unless_three_captures_isolate_a_camp() -> N
         session = Sandbox(shipped.setting)
         while not session.over:
             for place, choice in enumerate(session.batch):
-                if choice.subject.receiver == camp and session.snapshot.spent.get("captures", 0) < 3:
+                if (
+                    choice.subject.receiver == camp
+                    and session.step.position.snapshot.spent.get("captures", 0) < 3
+                ):
                     session.set(place, "capture")
             session.dispatch()
         kept.append(session.run.now.decisions[camp] is None)

@@ -3,6 +3,7 @@
 import pytest
 
 from levels.game.move_rules import Refused
+from levels.game.moves import Forge
 from levels.war_room import Sandbox, Setting
 
 SM = {
@@ -17,7 +18,7 @@ SM = {
 def relaying() -> Sandbox:
     """L1, a traitor, is about to pass on what the loyal commander has sealed."""
     session = Sandbox(Setting(SM, {"traitor:1": "you"}))
-    while not session.can_forge:
+    while not session.step.position.can_forge:
         session.dispatch()
     return session
 
@@ -28,11 +29,11 @@ def test_a_forgery_is_detected_costs_a_lie_and_has_no_effect() -> None:
         p for p, choice in enumerate(session.batch) if choice.options[choice.honest].label != "silence"
     )
     assert "forge" in session.moves
-    before = session.snapshot.spent.get("lies", 0)
-    session.forge(place)
+    before = session.step.position.snapshot.spent.get("lies", 0)
+    session.play(Forge(place))
     assert session.feedback.startswith("Everybody sees that the seal of C is broken: L")
     assert session.drafts[place] == "silence"
-    assert session.snapshot.spent["lies"] == before + 1
+    assert session.step.position.snapshot.spent["lies"] == before + 1
     session.undo()
     assert place not in session.drafts
     assert session.feedback == ""
@@ -42,9 +43,9 @@ def test_a_forgery_is_recorded_in_the_transcript() -> None:
     records = []
     setting = Setting(SM, {"traitor:1": "you"})
     session = Sandbox(setting, record=records.append)
-    while not session.can_forge:
+    while not session.step.position.can_forge:
         session.dispatch()
-    session.forge(0)
+    session.play(Forge(0))
     session.dispatch()
     again = Sandbox(setting)
     for record in records:
@@ -60,9 +61,9 @@ def test_oral_messages_and_ones_own_seal_cannot_be_forged() -> None:
     ):
         session = Sandbox(Setting(scenario, {owner: "you"}))
         with pytest.raises(Refused, match="No letter here has a loyal general's seal"):
-            session.forge(0)
+            session.play(Forge(0))
 
 
 def test_an_invalid_position_is_refused() -> None:
     with pytest.raises(Refused, match="nothing to forge"):
-        relaying().forge(99)
+        relaying().play(Forge(99))

@@ -6,8 +6,10 @@ import pytest
 
 from engine.model.transitions import Model
 from levels.game.move_rules import Refused
+from levels.game.moves import DeliverOld, Finish, Redo
 from levels.stage.turns import MAX_PREVIEW_OPTIONS
 from levels.war_room import Sandbox, Setting, example, open_war_room
+from tests.sessions import previewed
 from tests.tui.view.generals.panels.reading import cells, events, panel, rows, table
 from tui.view.board.model import Board
 from tui.view.draw.goal import Goal
@@ -84,7 +86,7 @@ def test_one_key_delivers_a_letter_and_one_key_undoes_it() -> None:
     session.undo()
     assert session.run.now.steps == 0
     assert not session.drafts
-    session.redo()
+    session.play(Redo())
     assert session.run.now.steps == 1
 
 
@@ -104,21 +106,21 @@ def test_crash_and_timeout_keys_name_the_process_of_their_row() -> None:
 
 def test_old_letters_are_delivered_as_one_move() -> None:
     session = ben_or()
-    while not session.old:
+    while not session.step.position.old:
         session.dispatch()
-    letters, count = session.old, session.run.now.steps
+    letters, count = session.step.position.old, session.run.now.steps
     assert "empty" in session.moves
     assert board_of(session).letters[-1].move == "empty"
     assert [row[4] for row in cells(board_of(session), "dispatches")].count("old") == len(letters)
     before = session.run.now.states
-    session.empty()
+    session.play(DeliverOld())
     assert session.run.now.states == before
     assert session.run.now.steps >= count + len(letters)
-    assert not session.old
+    assert not session.step.position.old
     with pytest.raises(Refused, match="No old letters"):
-        session.empty()
+        session.play(DeliverOld())
     session.undo()
-    assert session.old == letters
+    assert session.step.position.old == letters
 
 
 def test_a_timeline_without_rounds_shows_its_last_steps() -> None:
@@ -161,13 +163,13 @@ def test_a_player_who_also_controls_the_city_sees_everything() -> None:
 def test_a_coin_toss_is_the_same_after_undo_and_is_not_previewed() -> None:
     race = {"protocol": "longest-chain", "share": 30, "confirmations": 2, "traitors": [0]}
     session = Sandbox(Setting(race, {"traitor:0": "you", "nature": "seeded"}))
-    assert session.snapshot.preview is None
-    session.finish()
+    assert previewed(session).preview is None
+    session.play(Finish())
     first = session.run.picks
     assert sum(choice.owner == "nature" for choice in session.run.choices) > 2
     session.undo()
     assert session.run.picks != first
-    session.finish()
+    session.play(Finish())
     assert session.run.picks == first
     assert Sandbox(session.setting).run.picks == first[:1]
 
@@ -176,12 +178,12 @@ def test_drafts_that_break_a_limit_are_not_played_to_the_end() -> None:
     session = open_war_room(example("flood-set").setting)
     for place in range(2):
         session.set(place, "crashes, reaching nobody")
-    for move in (session.dispatch, session.finish):
+    for move in (session.dispatch, lambda: session.play(Finish())):
         with pytest.raises(Refused, match="At most 1 of these can crash"):
             move()
     assert not session.over
     session.undo()
-    session.finish()
+    session.play(Finish())
     assert session.over
 
 
@@ -241,7 +243,7 @@ def test_building_a_board_is_linear_in_the_number_of_letters(
 def test_lookahead_is_bounded(monkeypatch: pytest.MonkeyPatch) -> None:
     session = ben_or()
     advance = Counted(monkeypatch, session.model, "advance")
-    _ = session.snapshot
+    _ = previewed(session)
     assert advance.count <= MAX_PREVIEW_OPTIONS
     assert isinstance(session.model, Model)
 
@@ -262,9 +264,9 @@ def test_the_city_cannot_see_the_key_until_the_run_ends(seed: int) -> None:
     assert f"the key: {key}" not in told(session)
     session.set(0, "capture")
     # Whether this parts the two hangs on the key.
-    assert session.snapshot.preview is None
+    assert previewed(session).preview is None
     assert promised(board_of(session))["agreement"].why == "Belisarius and Narses have not decided"
-    session.finish()
+    session.play(Finish())
     assert f": Belisarius: the key: {key}." in events(board_of(session))
 
 
@@ -273,7 +275,7 @@ def test_a_player_who_draws_the_key_can_see_it() -> None:
     session.set(0, "3")
     session.dispatch()
     assert ": Belisarius: the key: 3." in events(board_of(session))
-    assert session.snapshot.preview is not None
+    assert previewed(session).preview is not None
 
 
 def test_steps_appear_only_in_the_clock() -> None:
@@ -289,7 +291,7 @@ def test_an_endless_game_pauses_at_the_option_limit(monkeypatch: pytest.MonkeyPa
     assert found is not None
     others = Setting({**found.setting.scenario, "entries": 5}, {"scheduler": "seeded"})
     session = open_war_room(others)
-    session.finish()
+    session.play(Finish())
     assert session.status == "playing"
     assert session.feedback == "This run is long and may never end."
     assert 0 < session.run.now.steps < 80

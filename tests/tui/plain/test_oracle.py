@@ -19,6 +19,7 @@ from levels.stage.solution import Solution
 from levels.war_room import Sandbox, Setting
 from tests.levels.samples import TWO_ROUNDS
 from tests.levels.stages import at_stage, typed_answers
+from tests.sessions import hints_shown
 from tests.tui.keyboard_input import Typed
 from tui.plain import Ended, PlainGame
 from tui.plain import game as plain
@@ -110,7 +111,7 @@ def test_oracle_agent_responds_to_a_dispatch() -> None:
 def test_three_hints_are_printed_and_the_third_repeats() -> None:
     session = tents()
     out = played(session, "hint", "hint", "h", "hint")
-    for hint in session.hints_shown:
+    for hint in hints_shown(session):
         assert hint in out
     assert out.count("Your seat: L1.") == 2
 

@@ -11,6 +11,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.game import opening
 from levels.game.move_rules import Refused
+from levels.game.moves import Restart
 from levels.game.opening import open_session
 from levels.store.home import Home
 from levels.war_room import example, open_war_room
@@ -234,7 +235,7 @@ def test_prose_is_wrapped_on_a_terminal_but_not_in_a_pipe(monkeypatch: pytest.Mo
         session = open_session(level)
         while session.status == "playing":
             session.dispatch()
-        session.restart()
+        session.play(Restart())
         with suppress(Ended):
             PlainGame(Typed("hint\nhelp\n"), out, Refused).play(session)
         # Nobody's enter ends the lines with a prompt.

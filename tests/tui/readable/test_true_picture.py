@@ -216,7 +216,7 @@ def runs_in_bands(id):
         if not name.endswith(("failed", "won")) or not scene.is_run or scene.content.worlds[1:]:
             continue
         if isinstance(task, FaultInjectionTask):
-            yield VisibleDay(position.visible_snapshot, task).day.run, scene
+            yield VisibleDay(position.snapshot, task).day.run, scene
         elif isinstance(task, Model) and not position.argued and position.part.role != "city":
             yield position.run, scene
 

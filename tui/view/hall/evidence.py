@@ -51,7 +51,7 @@ def stage_evidence(level: Level, number: int) -> tuple[str, ...]:
     position = first_position(level, number)
     facts = situation(position, voted=True)
     # A question written for the hall needs the space.
-    rules = [] if level.stages[number].hall else position.visible_snapshot.rules.splitlines()
+    rules = [] if level.stages[number].hall else position.snapshot.rules.splitlines()
     return (*facts, *_wrapped([rule for rule in map(for_audience, rules) if rule not in facts]))
 
 
@@ -67,7 +67,7 @@ def situation(position: Position, voted: bool) -> tuple[str, ...]:
 
 
 def _facts(position: Position, voted: bool) -> list[str]:
-    playing, snapshot = playable(position), position.visible_snapshot
+    playing, snapshot = playable(position), position.snapshot
     model, role = playing.model, playing.stage.player.role
     panels = {panel.id: panel for panel in board_of(position).panels}
     main = main_panel(position)
@@ -209,7 +209,7 @@ def solution_pages(
         if not outcomes and claim is not None and claim.play is not None:
             # The audience has seen no run yet, so the cases of the proof illustrate the result.
             position = first_position(with_cases(level, number), number)
-            yield from paragraphs(position.visible_snapshot.rules)
+            yield from paragraphs(position.snapshot.rules)
             yield from _winning_pages(position, solution)
     elif solution.verdict == "winnable" and solution.run is not None:
         position = first_position(level, number)

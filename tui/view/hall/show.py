@@ -78,7 +78,7 @@ class Show(Presentation):
         boards = range(0) if self._nights else self._stages
         self._evidence = {n: stage_evidence(level, n) for n in boards if self._ballots[n]}
         positions = [first_position(level, number) for number in boards]
-        self._rules = [position.visible_snapshot.rules for position in positions]
+        self._rules = [position.snapshot.rules for position in positions]
         self._situations = [situation(each, bool(self._ballots[n])) for n, each in enumerate(positions)]
         self._restore(kept)
         self.refresh_pages()

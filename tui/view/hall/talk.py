@@ -26,7 +26,7 @@ class _Vote:
         self.ballot: Ballot = ballot
         self.outcomes = compared(playing, ballot, [outcome(playing, each) for each in ballot.options])
         # A question that is written for the hall does not come with the rules.
-        rules = first_position(level, 0).visible_snapshot.rules if level.stages[0].hall else ""
+        rules = first_position(level, 0).snapshot.rules if level.stages[0].hall else ""
         page = HallSlide("vote", vote=level.id, ballot=ballot)
         question = with_evidence(page, stage_evidence(level, 0))
         self.pages = (

@@ -71,7 +71,7 @@ def _unknown_panels(level: Level, positions: list[Position]) -> Iterator[LevelFi
     if level.board is None:
         return
     known = {*OPTIONAL_PANELS, "messages", "votes", "outcome", "rules"}
-    known.update(panel.id for position in positions for panel in board(position.visible_snapshot).panels)
+    known.update(panel.id for position in positions for panel in board(position.snapshot).panels)
     paths: dict[str, tuple[str, str | int]] = {id: ("from_stage", id) for id in level.board.from_stage}
     paths |= {id: ("panels", i) for i, id in enumerate(level.board.panels or ())}
     for id, path in paths.items():

@@ -16,6 +16,7 @@ from levels.course.grading.replaying.grader import Grader
 from levels.course.grading.reports.insights import Insights
 from levels.course.grading.reports.report import report
 from levels.course.roster import read_roster
+from levels.game.moves import Restart
 from levels.game.session import LevelSession
 from tests.levels.course.grading.plays import play, shipped, win
 from tui.cli.entry import run
@@ -94,7 +95,7 @@ def test_losing_moves_are_found_in_games_that_were_later_won():
     session.dispatch()
     session.dispatch()
     assert session.status == "lost"
-    session.restart()
+    session.play(Restart())
     course = analyze_attempt(session, moves)
     assert course.tries == 1
     assert [(loss.stage, loss.told, len(loss.moves)) for loss in course.losses] == [

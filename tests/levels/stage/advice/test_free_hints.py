@@ -94,7 +94,7 @@ def test_an_authors_hint_that_quotes_the_story_is_free():
     level = shipped().level("last-word")
     game = LevelSession(replace(level, hints=(Hint(text=level.text.before), Hint(text="Count the letters."))))
     assert [is_free(game), is_free(game)] == [True, False]
-    assert not game.snapshot.forecast
+    assert not game.step.position.snapshot.forecast
 
 
 def ladder(game):

@@ -21,6 +21,7 @@ from tests.earlier_levels import earlier_level, number_claim_pack
 from tests.levels.game.asking import hints_taken
 from tests.levels.samples import LEVEL, STAGED, TWO_ROUNDS
 from tests.levels.stages import at_stage
+from tests.sessions import hints_shown, take_hint
 from tui.view.game_board import board_of
 
 PACK = number_claim_pack()
@@ -39,7 +40,7 @@ def opened(level: str | Level, record: Callable[[dict[str, Any]], None] | None =
 def asked(session: LevelSession) -> tuple[OracleHint, OracleHint, OracleHint]:
     """The three hints of a position, as data."""
     for _ in range(3):
-        session.hint()
+        take_hint(session)
     first, second, third = hints_taken(session)
     return first, second, third
 
@@ -55,7 +56,7 @@ def follow(session: LevelSession) -> None:
         third = asked(session)[2]
         if third.place >= 0:
             session.set(third.place, third.label)
-        elif session.obstacle:
+        elif session.step.position.obstacle:
             # A letter that waits goes nowhere by itself: to let it pass is to say so.
             session.set(0, session.batch[0].options[session.batch[0].honest].label)
         one_of_many = (
@@ -236,7 +237,7 @@ def test_after_a_losing_move_the_hint_identifies_it() -> None:
         "Press u until the losing move is taken back, then ask for a hint again.",
     )
     session.undo()
-    assert session.hints_shown == before
+    assert hints_shown(session) == before
     # Another first letter, and it is not lost: the hint is of the round that is left.
     session.set(0, "retreat")
     session.dispatch()
@@ -324,46 +325,46 @@ def test_an_unsolved_start_is_not_described_as_winnable(
 
 def test_hints_belong_to_the_position() -> None:
     session = opened("retreat-to-be-safe")
-    session.hint()
-    session.hint()
-    here = session.hints_shown
+    take_hint(session)
+    take_hint(session)
+    here = hints_shown(session)
     assert len(here) == 2
     session.set(0, "L1")
-    assert session.hints_shown == here
+    assert hints_shown(session) == here
     session.dispatch()
-    assert not session.hints_shown
-    assert session.hint() == "Look at L2: which of his votes can you change?"
+    assert not hints_shown(session)
+    assert take_hint(session) == "Look at L2: which of his votes can you change?"
     session.goto(0)
-    assert session.hints_shown == here
+    assert hints_shown(session) == here
 
 
 def test_the_third_hint_repeats() -> None:
     session = opened("last-word")
     third = texts(session)[2]
-    assert session.hint() == third
-    assert len(session.hints_shown) == 3
+    assert take_hint(session) == third
+    assert len(hints_shown(session)) == 3
     assert session.hints_used == 4
 
 
 def test_a_levels_own_hints_come_first() -> None:
     session = LevelSession(loads(STAGED, "two-boards.toml"))
-    assert session.hint().startswith("Look at")
+    assert take_hint(session).startswith("Look at")
     for _ in range(3):
         session.set(0, "let through")
         session.dispatch()
     session.set(0, "capture")
     session.dispatch()
     session.next_stage()
-    assert session.hint() == "Take the last."
-    assert session.hint().startswith("The key move comes later: letter 5.")
-    assert session.hints_shown[0] == "Take the last."
+    assert take_hint(session) == "Take the last."
+    assert take_hint(session).startswith("The key move comes later: letter 5.")
+    assert hints_shown(session)[0] == "Take the last."
 
 
 @pytest.mark.parametrize("count", [0, 1, 5])
 def test_any_number_of_hints_costs_only_the_third_star(count: int) -> None:
     session = opened("retreat-to-be-safe")
     for _ in range(count):
-        session.hint()
+        take_hint(session)
     session.set(0, "L1")
     session.dispatch()
     session.set(0, "retreat")
@@ -379,11 +380,11 @@ def test_a_replay_gives_the_same_stars_without_the_oracle(monkeypatch: pytest.Mo
     texts(session)
     session.set(0, "C")
     session.dispatch()
-    session.hint()
+    take_hint(session)
     session.undo()
     session.set(0, "L1")
     session.dispatch()
-    session.hint()
+    take_hint(session)
     session.set(0, "retreat")
     session.dispatch()
     assert session.status == "won"
@@ -412,5 +413,5 @@ def test_hints_are_refused_before_the_bet_and_after_the_end(move: MoveKind) -> N
     session.dispatch()
     assert session.refusal(move) == "You have won this level."
     with pytest.raises(Refused, match="won"):
-        session.hint()
+        take_hint(session)
     assert session.hints_used == 0

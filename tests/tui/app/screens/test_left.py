@@ -7,6 +7,7 @@ import pytest
 from levels.format import campaign
 from levels.store.home import Home
 from levels.store.records import Students
+from tests.sessions import hints_shown
 from tests.tui.app.screens.player import CampaignScreen, PlayScreen, player
 from tests.tui.app.screens.reference_keys import win_stage
 from tui.view.game_board import board_of
@@ -33,7 +34,7 @@ async def test_game_resumes_with_its_drafts(tmp_path: Path) -> None:
         assert again.session.drafts == left.drafts
         assert again.session.run.picks == left.run.picks
         assert board_of(again.session) == board_of(left)
-        assert again.session.hints_shown == left.hints_shown
+        assert hints_shown(again.session) == hints_shown(left)
         # Undo reaches back over the night.
         await again.press("u")
         assert again.session.drafts == {3: "attack"}

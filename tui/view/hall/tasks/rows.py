@@ -12,12 +12,12 @@ from tui.view.stage.visibility import full_visibility
 
 
 def situation_facts(position: Position, task: RowExchange, voted: bool) -> list[str]:
-    rows = table(full_visibility(position.visible_snapshot, task.dealt), task.general)
+    rows = table(full_visibility(position.snapshot, task.dealt), task.general)
     return ["Your row of notes (A is ATTACK, R is RETREAT):", *as_lines(rows[0], rows[task.general])]
 
 
 def winning_pages(position: Position, task: RowExchange, solution: Solution) -> Iterator[HallSlide]:
-    sight = full_visibility(position.visible_snapshot, task.dealt)
+    sight = full_visibility(position.snapshot, task.dealt)
     if task.exposed:
         yield HallSlide("text", "Which column gives a liar away?", table=as_lines(*table(sight, task.general)))
         yield HallSlide("text", lines=tuple(map(task.evidence, task.exposed)))

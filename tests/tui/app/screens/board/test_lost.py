@@ -123,7 +123,11 @@ async def test_a_claim_can_follow_a_loss_and_a_wrong_number_leaves_it_open(tmp_p
         await traitor.press("escape")
         assert traitor.sentence == "You took the claim back. Play on."
         await traitor.press("i enter 4 enter 2 enter")
-        assert (traitor.session.status, traitor.session.wrong_numbers, traitor.stars) == ("won", 2, 3)
+        assert (traitor.session.status, traitor.session.step.position.score.wrong_numbers, traitor.stars) == (
+            "won",
+            2,
+            3,
+        )
 
 
 @pytest.mark.soak

@@ -80,4 +80,4 @@ async def test_a_claim_is_made_and_argued_with_the_mouse_alone(tmp_path: Path) -
             await traitor.settled()
             assert (traitor.session.step.position.claimant is not None) == (key == "enter")
         await click_through_cases(traitor)
-        assert (traitor.session.status, traitor.session.argued) == ("between", True)
+        assert (traitor.session.status, traitor.session.step.position.argued) == ("between", True)

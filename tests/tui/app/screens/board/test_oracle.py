@@ -27,6 +27,7 @@ from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.war_room import Sandbox, Setting
+from tests.sessions import hints_shown
 from tests.tui.app.screens.player import CampaignScreen, Player, PlayScreen, keys, player
 from tui.app.screens import worker
 from tui.app.screens.board.play import WatchScreen
@@ -134,7 +135,7 @@ async def test_three_hints_are_shown_in_order(tmp_path: Path) -> None:
             await traitor.press("enter")
             assert isinstance(traitor.screen, PlayScreen)
         assert titles == ["Hint 1 of 3", "Hint 2 of 3", "Hint 3 of 3"]
-        assert said == list(traitor.session.hints_shown)
+        assert said == list(hints_shown(traitor.session))
         assert said[2] == "Your seat: L1."
         # Elsewhere they are others, and begin anew.
         await traitor.press("1 enter h")
@@ -344,7 +345,7 @@ async def test_escape_cancels_the_oracle_query_without_cost(tmp_path: Path, slow
         assert at_the_board(traitor)
         await traitor.settled()
         assert slow.stopped == 1
-        assert (traitor.session.hints_used, traitor.session.hints_shown) == (0, ())
+        assert (traitor.session.hints_used, hints_shown(traitor.session)) == (0, ())
         assert not traitor.screen.worker.busy
         # It can be asked again, and escape leaves when it does not think.
         slow.let.set()
@@ -437,14 +438,14 @@ async def test_a_claim_waits_for_the_oracle_and_moves_wait_for_the_claim(
     async with at_the_tents(tmp_path, slow=slow, homework=True) as traitor:
         await quick(traitor, "i enter")
         await until(traitor, "Checking your claim")
-        assert traitor.session.false_claims == 0
+        assert traitor.session.step.position.score.false_claims == 0
         here = traitor.chosen
         await quick(traitor, "right")
         assert traitor.chosen != here
         slow.let.set()
         await traitor.settled()
         assert isinstance(traitor.screen, Missed)
-        assert traitor.session.false_claims == 1
+        assert traitor.session.step.position.score.false_claims == 1
 
 
 async def test_cancelled_claim_costs_nothing(tmp_path: Path, slow: Slow, monkeypatch) -> None:
@@ -455,7 +456,7 @@ async def test_cancelled_claim_costs_nothing(tmp_path: Path, slow: Slow, monkeyp
         await quick(traitor, "escape")
         assert traitor.sentence == "The search was stopped."
         await traitor.settled()
-        assert (traitor.session.false_claims, at_the_board(traitor)) == (0, True)
+        assert (traitor.session.step.position.score.false_claims, at_the_board(traitor)) == (0, True)
 
 
 @pytest.mark.soak
@@ -470,7 +471,10 @@ async def test_cancelled_number_claim_is_withdrawn(tmp_path: Path, slow: Slow, m
         assert traitor.session.status == "playing"
         assert traitor.sentence == "The search was stopped, so your claim was withdrawn. Play on."
         await traitor.settled()
-        assert (traitor.session.false_claims, traitor.session.wrong_numbers) == (0, 0)
+        assert (
+            traitor.session.step.position.score.false_claims,
+            traitor.session.step.position.score.wrong_numbers,
+        ) == (0, 0)
         assert at_the_board(traitor)
 
 
@@ -597,7 +601,7 @@ async def test_escape_cancels_the_oracle_agent_and_the_dispatch(tmp_path: Path, 
 async def test_in_columns_the_last_hint_names_a_change_in_any_round_and_a_false_claim_is_free(tmp_path):
     async with at_the_tents(tmp_path) as traitor:
         await traitor.press("enter i")
-        assert (traitor.sentence, traitor.session.false_claims) == (NOT_SHOWN, 0)
+        assert (traitor.sentence, traitor.session.step.position.score.false_claims) == (NOT_SHOWN, 0)
         await traitor.press("1 space h y enter h")
         assert any("also shows the votes" in line for line in traitor.screen._lines)
         await traitor.press("enter h")

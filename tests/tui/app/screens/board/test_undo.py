@@ -57,7 +57,9 @@ async def moves_and_undos(someone: Player, random: Random) -> None:
         assert screen_text(someone) != before, pressed
         assert (seen(session), session.drafts) != (board, drafts) or rejected, pressed
         assert count >= 0, pressed
-    if session.may_go_back and not any(each.sealed for each in session.step.position.node.ancestors()):
+    if session.step.position.may_go_back and not any(
+        each.sealed for each in session.step.position.node.ancestors()
+    ):
         assert seen(session) == start, pressed
 
 

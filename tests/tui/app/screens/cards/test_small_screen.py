@@ -98,7 +98,7 @@ async def after_each_move(you, option):
     while session.status == "playing" and not session.step.position.rejected:
         for place in session.undecided:
             session.play(moves.Draft(place, session.batch[place].options[option].label))
-        if session.step.position.visible_snapshot.obstacle:
+        if session.step.position.snapshot.obstacle:
             return
         session.play(moves.Dispatch())
         you.screen.redraw()

@@ -8,6 +8,7 @@ import pytest
 
 from engine.model import eig_tree
 from levels.war_room import example
+from tests.sessions import previewed
 from tests.tui.app.screens.player import Player, PlayScreen, player
 from tests.tui.app.screens.war_room.test_war_room import sandbox
 from tui.app.screens.war_room import form as war_room_changes
@@ -80,7 +81,7 @@ async def test_large_army_computes_its_letters_in_the_background(
             await somebody.press("p r enter")
             session = sandbox(somebody)
             assert session.slow == session.step.position.is_slow("dispatch") == large
-            assert (session.snapshot.preview is None) == large
+            assert (previewed(session).preview is None) == large
             while session.status == "playing":
                 await somebody.press("enter")
             ends.append(session.run.picks)

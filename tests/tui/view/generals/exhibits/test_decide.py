@@ -11,6 +11,7 @@ from levels.game.moves import Dispatch, Draft, NextStage, TryOut
 from levels.game.session import LevelSession
 from levels.war_room import Sandbox, Setting
 from tests.levels.stages import at_stage
+from tests.sessions import previewed
 from tests.tui.view.generals.exhibits.look import boards, picture
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import ASCII
@@ -184,7 +185,7 @@ def test_suspicion_waits_for_the_letters_or_the_forecast(label, verdict, cause):
     board = board_of(session)
     assert verdict not in picture(board.scene)
     assert not [panel for panel in board.panels if panel.id.startswith("suspects")]
-    assert verdict in picture(build(replace(session.snapshot, forecast=True), board))
+    assert verdict in picture(build(replace(previewed(session), forecast=True), board))
     sent = send(session)
     assert sent.cause == cause
     assert (verdict if cause else "What L1 cannot rule out") in picture(sent)

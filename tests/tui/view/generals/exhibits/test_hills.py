@@ -240,6 +240,6 @@ def test_a_partial_capture_is_not_called_all_and_not_drawn_as_a_letter_number() 
     for move in (Draft(1, "capture"), GO, *PASS):
         session.play(move)
     assert [key.words for key in board_of(session).letters if key.key == "x"] == ["capture"]
-    session.play(Draft(0, session.snapshot.batch[0].labels[-1]))
+    session.play(Draft(0, session.step.position.snapshot.batch[0].labels[-1]))
     session.play(GO)
     assert picture(board_of(session).scene, 80, 24).count("lost") == 2

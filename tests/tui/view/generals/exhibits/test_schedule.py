@@ -284,7 +284,7 @@ def test_the_state_is_described_in_sentences():
 def test_a_folded_run_keeps_the_last_letters_of_the_crashed():
     session = at_stage("dominoes", 3)
     for place, reached in ((3, (2,)), (2, (1,))):
-        options = session.step.position.visible_snapshot.batch[place].options
+        options = session.step.position.snapshot.batch[place].options
         session.play(
             Draft(place, next(o.label for o in options if getattr(o.action, "reached", ()) == reached))
         )

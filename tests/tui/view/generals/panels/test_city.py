@@ -216,4 +216,4 @@ def test_identical_letters_share_one_row() -> None:
     session.dispatch()
     assert [row[-1] for row in cells(board_of(session), "dispatches")] == ["2 of 3 taken", "2 at the gate"]
     assert "letters 1 to 3: Two of letters 1 to 3 were taken at the gate." in events(board_of(session))
-    assert board(session.step.position.visible_snapshot) == board_of(session)
+    assert board(session.step.position.snapshot) == board_of(session)

@@ -4,6 +4,7 @@ import pytest
 
 from levels.game.move_rules import Refused
 from tests.levels.stages import at_stage
+from tests.sessions import previewed
 from tests.tui.view.generals.panels.reading import opened, opened_earlier, table
 from tui.view.game_board import board_of
 
@@ -38,14 +39,14 @@ def test_a_crash_stops_some_letters_and_their_only_receiver_crashes_next() -> No
         "sent",
     ]
     # What comes of it is seen when the round is played, not by turning.
-    assert session.snapshot.holds is None
+    assert previewed(session).holds is None
     session.dispatch()
     # The fallen has no letters any more, and gets none.
     assert table(board_of(session), "dispatches")[3].split() == ["G4", "RETREAT", "crashed"]
     assert session.batch[2].options[-1].label == "crashes, reaching G1, G2"
     turned(session, 2, 3)
     session.dispatch()
-    assert session.snapshot.holds
+    assert previewed(session).holds
     # What a crashed general has not decided yet, he never will.
     assert [line.split()[-1] for line in table(board_of(session), "facts")] == ["2", "2", "never", "never"]
 

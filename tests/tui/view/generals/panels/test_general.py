@@ -11,6 +11,7 @@ from levels.game.session import LevelSession
 from levels.generals.tasks.dawn import Dawn
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import NOTES, Snapshot
+from tests.sessions import previewed
 from tests.tui.view.generals.panels.reading import (
     cells,
     events,
@@ -75,7 +76,7 @@ L2_LIES = say(2, [0], 1, "retreat")
 
 def reasons(session: LevelSession) -> list[tuple[str, ...]]:
     """The options of the decision, as the forecast shows them."""
-    return cells(board(replace(session.snapshot, forecast=True)), "decision")
+    return cells(board(replace(previewed(session), forecast=True)), "decision")
 
 
 def test_the_order_with_three_loyal_generals() -> None:
@@ -216,7 +217,7 @@ def test_board_hides_secrets_even_if_the_match_exposes_them() -> None:
     scenes: list[Snapshot] = []
     for text in TWINS["four tents"]:
         session = of_text(text)
-        scene = session.snapshot
+        scene = previewed(session)
         told = session.run.finish_honestly()
         scenes.append(replace(scene, preview=told, holds=True, why=f"{text.count('traitor')} secrets"))
     left, right = (unlabelled(board(scene)) for scene in scenes)

@@ -7,6 +7,7 @@ import pytest
 
 from levels.game.move_rules import Refused
 from levels.war_room import Sandbox, Setting
+from tests.sessions import previewed
 from tui.view.board.model import Board
 from tui.view.game_board import board_of
 from tui.view.generals.panels import log
@@ -20,7 +21,7 @@ def anew(session: Sandbox) -> Board:
     """The board of this moment, with nothing kept."""
     log._cache = visibility._cache = ()
     session.turns._faced = ()
-    return made(session.snapshot)
+    return made(previewed(session))
 
 
 @pytest.mark.parametrize(

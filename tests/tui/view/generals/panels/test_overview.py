@@ -12,6 +12,7 @@ from engine.protocols import PROTOCOLS
 from levels.game.session import LevelSession
 from levels.stage.snapshot import Part
 from levels.war_room import Sandbox, example
+from tests.sessions import previewed
 from tests.tui.view.generals.exhibits.look import picture
 from tests.tui.view.generals.panels.reading import PACK, begun, opened, panel, table
 from tui.app.widgets.regions import SpaceRequest, arrange
@@ -27,7 +28,7 @@ FAULTY_LINKS = ("instant", "secure", "free", "by-hand", "reliable")
 
 
 def snapshot_of(id):
-    return (Sandbox(example(id).setting) if id in PROTOCOLS else begun(LevelSession(PACK.level(id)))).snapshot
+    return previewed(Sandbox(example(id).setting) if id in PROTOCOLS else begun(LevelSession(PACK.level(id))))
 
 
 def sights(snapshot, seed, part):

@@ -208,7 +208,7 @@ def test_player_predicts_another_tents_decision() -> None:
     session.next_stage()
     assert table(board_of(session), "table") == ["votes R A A A (R) R R", "L5 does _", "L2 does _"]
     assert grid(board_of(session), "table").below[0].text == "L1 told L2 ATTACK."
-    assert session.snapshot.sentence == "Say what L5 and L2 will do"
+    assert session.step.position.snapshot.sentence == "Say what L5 and L2 will do"
     session.set(0, "retreat")
     session.set(1, "retreat")
     session.dispatch()

@@ -26,7 +26,7 @@ def test_rules_do_not_give_away_the_second_evening() -> None:
     session.set(0, "attack")
     session.dispatch()
     session.next_stage()
-    assert "L2 retreats" not in session.snapshot.rules
+    assert "L2 retreats" not in session.step.position.snapshot.rules
     assert "L2 retreats" not in str([panel.body.text() for panel in board_of(session).panels])
 
 

@@ -9,6 +9,7 @@ from engine.oracle.possible_decisions import valences
 from engine.oracle.question import SearchLimits
 from engine.oracle.solver import Valences
 from levels.format.load import loads
+from levels.game.moves import Finish
 from levels.game.session import LevelSession
 from levels.war_room import Sandbox, Setting
 from tests.tui.view.generals.panels.reading import ids, panel
@@ -193,7 +194,7 @@ def test_timed_out_search_is_reported_as_unknown(monkeypatch: pytest.MonkeyPatch
 
 def test_one_order_remains_at_the_end() -> None:
     session = ben_or(ONES[0])
-    session.finish()
+    session.play(Finish())
     assert session.over
     shown: Panel = panel(board_of(session), "valency")
     assert isinstance(shown.body, Prose)

@@ -339,7 +339,7 @@ class Result:
 
         def arrive() -> None:
             row = screen.view.selection.row
-            if row and row.at_once and self._session.step.position.visible_snapshot.task:
+            if row and row.at_once and self._session.step.position.snapshot.task:
                 screen.view.begin()  # Or else the next enter would repeat the losing answer.
                 screen.show_keys()
             if self.ending.headline:

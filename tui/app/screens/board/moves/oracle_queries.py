@@ -129,7 +129,7 @@ class OracleQueries:
         title, lines = f"Hint {len(step.hints)} of {total}", [text or step.hints[-1]]
         if step.record is None:
             lines.append(FREE_HINT)
-        elif position.hints_taken == FORECAST_HINT and position.visible_snapshot.forecast:
+        elif position.hints_taken == FORECAST_HINT and position.snapshot.forecast:
             shown = (
                 "the votes before you run" if editable_run(screen.board.scene) else "how your choices would end"
             )

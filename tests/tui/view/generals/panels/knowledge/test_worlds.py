@@ -16,6 +16,7 @@ from engine.oracle.question import SearchLimits
 from engine.protocols import machine
 from tests.engine.oracle.armies import army, two_faced
 from tests.engine.worlds import two
+from tests.sessions import previewed
 from tests.tui.view.generals.panels.reading import of_text, opened, strings
 from tests.tui.view.generals.panels.test_general import TWINS
 from tui.view.board.model import Panel
@@ -32,7 +33,7 @@ def sight(run: Run[Any], viewers: tuple[int, ...] | None = None, seats: tuple[in
     model = run.model
     assert isinstance(model, Model)
     blank = ("",) * model.machine.processes
-    scene = opened("the-order").snapshot
+    scene = previewed(opened("the-order"))
     seen = None if viewers is None else frozenset(viewers)
     return Visibility(scene, model, run, run, seats, seen, blank, blank)
 
@@ -194,7 +195,7 @@ def test_indistinguishable_runs_have_the_same_panels(name: str) -> None:
     panels = []
     for text in TWINS[name]:
         session = of_text(text)
-        scene = session.snapshot
+        scene = previewed(session)
         assert isinstance(scene.model, Model)
         seen = replace(run_visibility(scene, scene.model), scene=scene)
         assert seen.viewers == frozenset({1})
