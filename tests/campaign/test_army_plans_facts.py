@@ -74,7 +74,7 @@ def test_a_failed_map_says_why_the_commander_leaves_a_road_unused() -> None:
         for place, label in enumerate(picks):
             session.set(place, label)
         session.dispatch()
-        causes.append(board_of(session).scene.cause)
+        causes.append(board_of(session).scene.narration.cause)
         if session.status == "between":
             session.play(moves.NextStage())
     assert "C writes only to L1 and L5: no three of his neighbours have separate routes" in causes[1]

@@ -80,4 +80,4 @@ def test_a_failed_try_says_how_the_news_spread(stage, letters, cause):
         for place, choice in enumerate(session.batch):
             session.play(Draft(place, choice.options[choice.subject.path[0] in letters].label))
         session.play(Dispatch())
-    assert board_of(session).scene.cause == cause
+    assert board_of(session).scene.narration.cause == cause

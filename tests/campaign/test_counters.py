@@ -65,5 +65,5 @@ def test_letters_to_the_empty_camp_are_counted_as_lost():
 
 
 def test_a_ship_withstands_only_as_many_faults_as_it_was_tested_with():
-    headlines = (board.scene.headline for _, board in boards("four-computers"))
+    headlines = (board.scene.narration.headline for _, board in boards("four-computers"))
     assert "Your 3 computers withstand any one fault." in headlines

@@ -138,10 +138,10 @@ def texts(board: Board) -> None:
         assert len(item.why) <= 2 * WIDE, item.why
     assert len(board.status) <= 2 * WIDE
     # Only the forge, the cases and the board in columns leave their instructions to the story.
-    told = board.scene.story if isinstance(board.scene.exhibit, CaseView) else ""
+    told = board.scene.narration.story if isinstance(board.scene.exhibit, CaseView) else ""
     told = board.story if board.header.level == "rule-forge" else told
     if isinstance(board.scene, Scene):
-        told = board.scene.story or board.story
+        told = board.scene.narration.story or board.story
     assert board.status or told or not board.moves & {"set"}
     assert all(sentence.strip() for sentence in board.describe)
 

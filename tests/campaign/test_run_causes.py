@@ -57,25 +57,25 @@ def check_gossip(session):
             answered.add(check)
     began = {(p, q): day for day, p, q in sorted(asked - answered, reverse=True)}
     fatal = {pair for pair, day in began.items() if day + machine.patience <= days}
-    if "denial" in scene.cause:
-        suspect, accuser = processes(run.model, scene.cause)
+    if "denial" in scene.narration.cause:
+        suspect, accuser = processes(run.model, scene.narration.cause)
         marked = [e for row in scene.content.worlds[0].messages if row.is_marked for e in row.letters]
         assert (accuser, suspect) in fatal
         assert marked
         assert all(f"{run.model.name(suspect)} cleared" in each.text for each in marked)
         assert all(each.column == accuser for each in marked)
-    elif late := re.search(r"on day (\d), too late", scene.cause):
-        assert began[tuple(processes(run.model, scene.cause))] == int(late[1])
+    elif late := re.search(r"on day (\d), too late", scene.narration.cause):
+        assert began[tuple(processes(run.model, scene.narration.cause))] == int(late[1])
         assert not fatal
     else:
-        assert "nobody became a suspect" in scene.cause
+        assert "nobody became a suspect" in scene.narration.cause
         assert not began
 
 
 def test_the_denial_that_is_blamed_is_the_one_that_prevented_a_burial():
     # Anna has suspected Bruno since day 1. Dora hears the rumour a day later, too late to bury him.
     session = gossip(2, {1, 7, 20})
-    assert board_of(session).scene.cause.startswith("Bruno's denial reached Anna")
+    assert board_of(session).scene.narration.cause.startswith("Bruno's denial reached Anna")
     check_gossip(session)
 
 
@@ -89,7 +89,7 @@ def test_a_failed_rumour_is_explained_by_its_suspicions(stage):
         session = gossip(stage, {check, random.randrange(6, 14), *random.sample(range(8, 30), stage)})
         if session.status == "lost":
             check_gossip(session)
-            causes.add(board_of(session).scene.cause)
+            causes.add(board_of(session).scene.narration.cause)
     assert any("denial" in cause for cause in causes)
 
 
@@ -103,7 +103,7 @@ def test_a_failed_rumour_is_explained_by_its_suspicions(stage):
 def test_survivors_agree_for_the_reason_given(level, stage):
     checked = 0
     for session in losses(level, stage, scaled(120)):
-        run, cause = session.run, board_of(session).scene.cause
+        run, cause = session.run, board_of(session).scene.narration.cause
         survivors = run.model.loyal(run.now)
         letters = [e for e in run.journal if e.kind == "delivered" and "retreat" in e.payload.orders]
         if told := re.match(r"In round (\d), (\w+) told (.*) of RETREAT, so every survivor knew", cause):
@@ -159,11 +159,13 @@ def test_a_failed_map_is_explained_by_its_own_routes(plans):
         if session.status != "playing":
             assert any(have_separate_routes(roads, three) for three in combinations(neighbours, 3))
             continue
-        assert ("no three of his neighbours have separate routes" in scene.cause) == (len(neighbours) > 2)
+        assert ("no three of his neighbours have separate routes" in scene.narration.cause) == (
+            len(neighbours) > 2
+        )
         assert not any(have_separate_routes(roads, three) for three in combinations(neighbours, 3))
         for note in scene.exhibit.evidence[2]:
             start, end, *cut = (int(name[1:] or 0) for name in re.findall(r"\b(?:C|L\d)\b", note))
-            assert f"L{end} counts" in scene.cause
+            assert f"L{end} counts" in scene.narration.cause
             assert end not in reachable(roads, {start}, cut)
             notes += 1
     assert notes
@@ -180,7 +182,7 @@ def test_a_failed_army_is_explained_by_a_recount(level, stage):
     task, first, checked = session.playing.model, session.step, 0
     for _, picks in task.settings:
         session.commit(first)
-        cause = submitted(session, task.setting(picks).labels).cause
+        cause = submitted(session, task.setting(picks).labels).narration.cause
         if count := re.search(r"(L\d+) (?:still )?counts (?:a tie|(\w+) of (\w+) votes for (\w+))", cause):
             run = task.example(picks)
             (tent,), liars = processes(run.model, count[1]), processes(run.model, cause[: count.start()])
@@ -200,7 +202,7 @@ def test_a_failed_army_is_explained_by_a_recount(level, stage):
 def test_a_retry_is_drawn_before_the_receipt_that_would_have_prevented_it():
     scene = submitted(at_stage("the-last-hand", 3), ["until a receipt comes"])
     drawn = picture(scene, height=18)
-    assert scene.cause.startswith("Anna stops waiting for an answer and sends “the news” again.")
+    assert scene.narration.cause.startswith("Anna stops waiting for an answer and sends “the news” again.")
     assert drawn.index("again: the news") < drawn.index("receipt: the news")
 
 

@@ -89,4 +89,4 @@ def test_the_remark_on_honest_traitors_is_the_levels(remark):
     text = FILE.read_text("utf-8").replace(LEVEL.stages[0].task.text.no_lies, remark)
     session = LevelSession(loads(text))
     session.play(moves.Dispatch())
-    assert board_of(session).scene.cause == f"The army of six holds. {remark}"
+    assert board_of(session).scene.narration.cause == f"The army of six holds. {remark}"

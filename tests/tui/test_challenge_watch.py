@@ -81,7 +81,7 @@ def test_every_challenge_plays_round_by_round(name):
     slides = slides_for(name, starter(challenge))
     scenes = [slide.board.scene for slide in slides if slide.board.scene]
     assert [each.exhibit for each in scenes] == [None] * (challenge.rounds + 1)
-    assert [bool(scene.headline) for scene in scenes] == [False] * challenge.rounds + [True]
+    assert [bool(scene.narration.headline) for scene in scenes] == [False] * challenge.rounds + [True]
     assert scenes[0].content != scenes[1].content
     film = Animation(*scenes[-2:])
     frames = {str(film.at(tick).draw(RenderContext(80, 22)).lines) for tick in range(film.ticks)}
@@ -166,7 +166,7 @@ def test_watch_explains_what_it_needs(arguments, message, capsys):
 
 def test_a_loyal_commander_follows_their_own_order():
     scene = slides_for("four-generals", starter(FOUR))[2].board.scene
-    assert scene.headline == "G0 ordered ATTACK, but G1, G2 and G3 retreat."
+    assert scene.narration.headline == "G0 ordered ATTACK, but G1, G2 and G3 retreat."
 
 
 @pytest.mark.soak

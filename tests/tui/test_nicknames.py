@@ -66,7 +66,12 @@ def texts_of(session):
     """The board, its drawer, its description, its hints and its result."""
     board, room = board_of(session), RenderContext(100, 40, UNICODE)
     yield from (*board.describe, board.story, board.rules, board.header.role, session.feedback)
-    yield from (board.scene.headline, board.scene.cause, board.scene.story, *session.step.hints)
+    yield from (
+        board.scene.narration.headline,
+        board.scene.narration.cause,
+        board.scene.narration.story,
+        *session.step.hints,
+    )
     for body in (board.scene, *(panel.body for panel in board.panels)):
         yield from map(plain, body.draw(room).lines)
 

@@ -287,7 +287,7 @@ def _story(session: Session) -> str:
     if session.feedback:
         return board.scene.status(session.feedback) if board.scene else session.feedback
     return (
-        (board.scene and (board.scene.story or board.scene.turn_story))
+        (board.scene and (board.scene.narration.story or board.scene.narration.turn_story))
         or board.story
         or without_pointing(board.status)
     )

@@ -99,7 +99,7 @@ def test_the_players_own_orders_carry_over():
     make(session, "add client.DONE 2 ask:0", "run")
     session.play(moves.NextStage())
     assert [line.card for line in session.run.now.orders[CLERK]] == ["compare", "last", "pay", "done"]
-    assert "lines about having paid are gone" in board_of(session).scene.story
+    assert "lines about having paid are gone" in board_of(session).scene.narration.story
 
 
 def test_orders_that_already_survive_the_new_power_win_without_an_attack():
@@ -226,7 +226,7 @@ def test_the_whole_level_is_won_by_its_solutions():
 def test_the_claim_is_suggested_only_after_three_different_orders_have_failed():
     session = at_stage("pay-once", 1)
     for edit in ("run", "delete server.PAY 1 listed:0", "delete server.PAY 1 pay:0"):
-        assert "Can any orders hold?" not in board_of(session).scene.cause
+        assert "Can any orders hold?" not in board_of(session).scene.narration.cause
         make(session, edit, "run")
     assert session.turns.model.may_claim(session.run.now)
-    assert "Can any orders hold?" in board_of(session).scene.cause
+    assert "Can any orders hold?" in board_of(session).scene.narration.cause

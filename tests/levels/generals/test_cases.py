@@ -79,7 +79,7 @@ def test_a_mistake_is_explained_and_starts_a_new_series():
     answer(session)
     answer(session, right=False)
     assert session.feedback
-    assert board_of(session).scene.cause == session.feedback
+    assert board_of(session).scene.narration.cause == session.feedback
     answer(session)
     assert session.run.now.series > session.run.now.number == 0
     answer(session)
@@ -131,7 +131,7 @@ def test_plain_mode_asks_before_it_claims(reply, made):
     with suppress(Ended):
         PlainGame(io.StringIO(f"impossible\n{reply}\n"), out, Refused).play(session)
     assert (session.step.position.claimant is not None) is made
-    assert board_of(session).scene.story.split(".")[0] in " ".join(out.getvalue().split())
+    assert board_of(session).scene.narration.story.split(".")[0] in " ".join(out.getvalue().split())
 
 
 @pytest.mark.parametrize(

@@ -111,7 +111,9 @@ def test_a_series_of_cases(screens_of):
         board = board_of(session)
         case = board.panels[0]
         screens = screens_of(session)
-        assert_asked_first(screens, board.scene.story, replace(case, body=replace(case.body, rows=())))
+        assert_asked_first(
+            screens, board.scene.narration.story, replace(case, body=replace(case.body, rows=()))
+        )
 
 
 def test_a_bet(screens_of):

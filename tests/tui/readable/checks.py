@@ -110,7 +110,7 @@ def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
     elif rule not in " ".join(texts.values()):
         yield "the rule is not on the screen"
     if moment.endswith("failed"):
-        if not screen.board.scene.cause:
+        if not screen.board.scene.narration.cause:
             yield "the scene gives no cause for the failure"
         return
     level = screen.session.level
@@ -125,7 +125,7 @@ def complaints(screen: PlayScreen, moment: str) -> Iterator[str]:
         ]
         if len(words) > MAX_WORDS:
             yield f"{len(words)} words below the picture"
-        if not (screen.board.story or screen.board.scene.story):
+        if not (screen.board.story or screen.board.scene.narration.story):
             yield "the stage has no story"
     if screen.takes_moves:
         for part in (view.stage, view.hand):

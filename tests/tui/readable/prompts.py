@@ -58,7 +58,9 @@ def check_prompts(session, moments):
         if step.feedback:
             assert words(scene.status(step.feedback) if scene else step.feedback) in screen, name
             continue
-        assert words((scene and (scene.story or scene.turn_story)) or board.story) in screen, name
+        assert (
+            words((scene and (scene.narration.story or scene.narration.turn_story)) or board.story) in screen
+        ), name
         assert not FORECASTS.search(out), name
         won = ending(moments[f"{name.partition(',')[0]}, won"]).headline
         assert words(won) not in words(out), name

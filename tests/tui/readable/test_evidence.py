@@ -212,8 +212,8 @@ async def test_random_letters_and_plans(tmp_path, id, number):
                 await open_stage(you, id, number)
                 continue
             stage = you.board.stage
-            assert_nothing_is_cut(you, stage.scene.cause)
-            if counted := re.search(r"(\d+) of their reports are false", stage.scene.cause):
+            assert_nothing_is_cut(you, stage.scene.narration.cause)
+            if counted := re.search(r"(\d+) of their reports are false", stage.scene.narration.cause):
                 assert you.says(f"{counted[1]} false ones")  # The verdict names a vote, and no letter.
                 continue
             world = stage.scene.describe(stage.cursor).worlds[0]

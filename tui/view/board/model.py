@@ -121,7 +121,7 @@ STORY_HEIGHT: Final = 3
 
 def story_with_rule(board: Board) -> str:
     """What is happening, and the rule."""
-    story = (board.scene.story if board.scene else "") or board.story or board.status
+    story = (board.scene.narration.story if board.scene else "") or board.story or board.status
     parts = filter(None, (" ".join(template(story).split()), template(rule_of(board))))
     return KeyText((" " if board.is_compact else "\n").join(parts))
 
@@ -133,7 +133,7 @@ def rule_of(board: Board) -> str:
 
 def tells_of_run(scene: Scene) -> bool:
     """Whether a scene's story is about the run that it shows, and so is a verdict."""
-    return scene.is_run and bool(scene.story)
+    return scene.is_run and bool(scene.narration.story)
 
 
 def with_dots(header: Header, glyphs: Glyphs) -> Header:

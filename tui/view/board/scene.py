@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import groupby
-from typing import Final, Protocol
+from typing import Final, Protocol, Self
 
 from engine.util.grammar import upper
 from levels.phrases import shown
@@ -23,6 +23,25 @@ USUAL_ROOM: Final = RenderContext(80, 16)
 
 
 @dataclass(frozen=True)
+class Narration:
+    """The sentences that go with a scene.
+
+    Attributes:
+        headline: a one-line account of the result, once the stage is over.
+        cause: after a failed try, one sentence about what made it fail, computed from that run.
+        story: what is happening now, if the introduction to the stage no longer says it.
+        turn_story: the same for plain mode, which plays a turn at a time where the board has them all.
+        reply: takes the place of the feedback on a move, if that would seem to be about this board.
+    """
+
+    headline: str = ""
+    cause: str = ""
+    story: str = ""
+    turn_story: str = ""
+    reply: str = ""
+
+
+@dataclass(frozen=True)
 class Scene(Body):
     """What a stage shows. A row's first cell names it, and its `why` is the tray's note.
 
@@ -34,11 +53,6 @@ class Scene(Body):
         defaults: place -> the label that the board shows, for a choice of a task that has no draft yet.
         is_run: whether the board shows a run that has been played.
         is_old_run: whether the player has seen that run before, so that it is only animated on request.
-        headline: a one-line account of the result, once the stage is over.
-        cause: after a failed try, one sentence about what made it fail, computed from that run.
-        story: what is happening now, if the introduction to the stage no longer says it.
-        turn_story: the same for plain mode, which plays a turn at a time where the board has them all.
-        reply: takes the place of the feedback on a move, if that would seem to be about this board.
         covers: the IDs of the panels that the scene replaces. They are left out of the drawer.
         unfinished: why enter does not submit the drafts yet; "" if it does.
         detail_height: the lines to keep free for a later turn's `detail_pane`, so that the board stays put.
@@ -54,11 +68,7 @@ class Scene(Body):
     defaults: Mapping[int, str] = field(default_factory=dict, hash=False)
     is_run: bool = False
     is_old_run: bool = False
-    headline: str = ""
-    cause: str = ""
-    story: str = ""
-    turn_story: str = ""
-    reply: str = ""
+    narration: Narration = Narration()
     covers: tuple[str, ...] = ()
     unfinished: str = ""
     detail_height: int = 0
@@ -114,7 +124,11 @@ class Scene(Body):
 
     def status(self, feedback: str) -> str:
         """The text that replaces the story after a move with this feedback."""
-        return self.reply or self.cause or feedback
+        return self.narration.reply or self.narration.cause or feedback
+
+    def narrated(self, **texts: str) -> Self:
+        """The scene with these fields of its `narration` replaced."""
+        return replace(self, narration=replace(self.narration, **texts))
 
     # The cursor.
 
@@ -174,11 +188,9 @@ def scene_of(
         Columns((), side="below", exhibit=exhibit),
         exhibit.choices(),
         exhibit.start,
-        headline=headline,
-        cause=cause,
-        story=story,
         covers=covers,
         unfinished=unfinished,
+        narration=Narration(headline=headline, cause=cause, story=story),
     )
 
 

@@ -140,12 +140,10 @@ def build_scene(snapshot: Snapshot, task: StandingOrders) -> Scene:
     board = CardsBoard(night, now, runs, is_run, opening=night.opening(task.inherited))
     run = board.run
     cause = _with_ending(_cause(run), task, now) if run and now.news == "refuted" else task.answer(now)
-    return replace(
-        cards_scene(board),
+    return replace(cards_scene(board), covers=("orders", "run", "code")).narrated(
         headline=_headline(snapshot, task) if now.phase == "won" else "",
         cause=without_initials(cause, run),
         story=without_initials(_story(task, now, run), run),
-        covers=("orders", "run", "code"),
     )
 
 

@@ -101,7 +101,7 @@ class Notes(Exhibit):
         )
 
     def ticks(self, before: Exhibit | None) -> int:
-        return TICKS if self.day.headline else 0
+        return TICKS if self.day.narration.headline else 0
 
     def frame(self, before: Exhibit | None, tick: int) -> Exhibit:
         return replace(self, tick=tick) if tick < self.ticks(before) - 1 else self
@@ -198,9 +198,9 @@ def round_scene(
     desks = tuple(_desk(task, machine, day, p) for p in range(machine.processes))
     repeating = task.stage.goal.name == "cycle" and machine.coin in ("keep", "zero")
     notes, cause = Notes(drawn, desks, revealed=revealed, repeating=repeating), ""
-    if drawn.cause:
+    if drawn.narration.cause:
         notes, cause = _with_cause(notes, task)
-    scene = scene_of(notes, headline=drawn.headline, cause=cause, covers=drawn.covers)
+    scene = scene_of(notes, headline=drawn.narration.headline, cause=cause, covers=drawn.covers)
     return replace(scene, option_texts=drawn.option_texts)
 
 
@@ -224,7 +224,7 @@ def _with_cause(scene: Notes, task: FaultInjectionTask) -> tuple[Notes, str]:
             seen = "only “unsure” in the second notes"
         cause = f"{task.protocol.name(p)} counted {seen}, so he {result}."
         return replace(scene, marked=(p, notes[-1] if notes else None)), cause
-    return scene, scene.day.cause
+    return scene, scene.day.narration.cause
 
 
 def _desk(task: FaultInjectionTask, machine: BenOr, day: FaultSchedule, process: int) -> ReceivedVotes:

@@ -9,7 +9,7 @@ from engine.protocols.synchronous.flood_set import FloodSet
 from engine.util.grammar import join_names
 from levels.phrases import shown
 from tui.view.board.description import SILENCE, Columns, Fate, Letter, Message, ShownRun
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.generals.bands.chart_rows import CRASHES, event, figures, marked, merged, state_table
@@ -60,9 +60,8 @@ def chart(sight: Visibility) -> Scene | None:
         rows,
         option_texts={at: {row.turns: _option(sight, at)} for at, row in rows.items() if row.turns},
         is_run=over,
-        headline=outcome if over else "",
-        cause=cause,
         covers=("dispatches",),
+        narration=Narration(headline=outcome if over else "", cause=cause),
     )
 
 

@@ -236,7 +236,7 @@ def board(snapshot: Snapshot, task: Cluster) -> Board:
         as_tab(goal.panel(snapshot, None)),
     ]
     left = f"{quantity(task.terms.turns - len(snapshot.run.now.picks), 'move')} left"
-    return assemble_board(snapshot, None, pages, scene.story or "Choose a move.", told=left)
+    return assemble_board(snapshot, None, pages, scene.narration.story or "Choose a move.", told=left)
 
 
 def build_scene(snapshot: Snapshot, task: Cluster) -> Scene:

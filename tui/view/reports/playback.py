@@ -44,7 +44,7 @@ def _slide(run: Run[Any], title: str) -> Slide:
     board = Board(
         Header("", "", title, "", clock),
         (*(panel for panel in full.panels if panel.id in _PANELS), outcome),
-        status=scene.headline if scene else "",
+        status=scene.narration.headline if scene else "",
         build_scene=lambda: scene,
     )
     lines = sorted(_round(view) if view.round else _start(view), key=lambda line: line.tone != "lie")

@@ -104,7 +104,7 @@ class Ending:
 def ending(step: Step) -> Ending:
     position, board = step.position, board_of(step)
     scene, level = board.scene, position.level
-    headline = scene.headline if scene else ""
+    headline = scene.narration.headline if scene else ""
     if level is None:
         return Ending("The run is over", None, headline)
     won, stage = position.status != "lost", position.stage
@@ -117,8 +117,8 @@ def ending(step: Step) -> Ending:
         headline, why = headline if position.claimant else CLAIM_CONFIRMED, impossible_text(claimed.sentence)
     elif position.answers or not headline:
         headline = as_sentence(why)
-    if not won and scene and scene.cause:
-        headline = scene.cause
+    if not won and scene and scene.narration.cause:
+        headline = scene.narration.cause
     if won:
         headline = as_sentence(fill_outcome(level.stages[stage].goal.done, why)) or headline
     lesson = task_lesson(position.turns.model, position.run) if won else None

@@ -140,7 +140,9 @@ class BoardScreen(GameScreen, BoardHost):
         """Show or remove the result of the stage, and return whether the keys now act on it."""
         scene = self.board.scene
         if self.READ_ONLY:
-            headline = Prose((Line(scene.headline, "gold"),)) if scene and scene.headline else None
+            headline = (
+                Prose((Line(scene.narration.headline, "gold"),)) if scene and scene.narration.headline else None
+            )
             self.view.show_detail_text(headline, 3)
         return False
 

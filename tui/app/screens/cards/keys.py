@@ -314,8 +314,8 @@ def _as_tried(board: Board) -> Board:
     if not (cards.boxes or cards.night.world) and trace.moves == play(trace.world).moves:
         what = "[+], and write a letter" if trace.world.traitors else "a move in brackets, and make it"
         verdict = KeyText(f"Nothing goes wrong by itself. Select {what} with {{cycle}}.")
-    tried = replace(
-        cards_scene(cards._replace(is_run=True)), story=verdict, cause=scene.cause, covers=scene.covers
+    tried = replace(cards_scene(cards._replace(is_run=True)), covers=scene.covers).narrated(
+        story=verdict, cause=scene.narration.cause
     )
     return replace(board, build_scene=lambda: tried)
 

@@ -64,7 +64,7 @@ class ProtocolClusterScreen(ClusterScreen):
         )
         if not self.clock.running:
             details = replace(details_of(self.session.turns.protocol, moment), since=moment.time)
-            scene = replace(scene, story=story_of(details))
+            scene = scene.narrated(story=story_of(details))
         return replace(board, describe=(), build_scene=lambda: scene)
 
     def _status(self, board: Board) -> str:

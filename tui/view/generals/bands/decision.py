@@ -12,7 +12,7 @@ from levels.key_text import KeyText
 from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, ShownRun, Table
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.generals.bands import army, letters, votes
 from tui.view.generals.headline import Dawning
 from tui.view.stage.presenter import presenter_of
@@ -29,7 +29,7 @@ def build(snapshot: Snapshot, sight: Visibility) -> Scene:
     order = sight.decided[general]
     headline, cause = verdict(sight, general, snapshot.run, order)
     world = at_dawn(revealed(snapshot, snapshot.run, general, order))
-    return Scene(Columns((world,)), is_run=True, headline=headline, cause=cause)
+    return Scene(Columns((world,)), is_run=True, narration=Narration(headline=headline, cause=cause))
 
 
 def asking(snapshot: Snapshot, sight: Visibility, general: int, last: str = "") -> Scene:

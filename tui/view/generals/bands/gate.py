@@ -22,7 +22,7 @@ from tui.view.board.description import (
     outcome_table,
 )
 from tui.view.board.letter_keys import letters as letter_keys
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.draw.lines import Place
 from tui.view.generals.bands import army
 from tui.view.generals.bands.letters import place_of
@@ -95,8 +95,7 @@ def build(snapshot: Snapshot, model: Model, answers: Answers) -> Scene:
         keys={at: (key,) for at, key in keys.items()},
         letters=letter_keys([each.choice for each in opened.values()]),
         is_run=is_run,
-        headline=outcome(names, marches) if marches else "",
-        cause=cause,
+        narration=Narration(headline=outcome(names, marches) if marches else "", cause=cause),
     )
 
 

@@ -9,7 +9,7 @@ from engine.model.configuration import Choice
 from engine.model.orders import ATTACK
 from levels.phrases import shown
 from tui.view.board.description import Columns, Fate, Letter, Message, OrderBlock, OrderLine, Weight
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.draw.rows import Rows
@@ -66,9 +66,10 @@ def build(sight: Visibility) -> Scene | None:
         next((at for at, row in rows.items() if row.sets and row.chosen), None),
         defaults={e.place: e.value for e in rows.values() if e.place is not None and e.value and not e.sets},
         is_run=snapshot.run.over,
-        headline=(headline := _headline(sight)),
-        cause=(cause or headline) if is_lost else "",
         covers=("dispatches", "field", "decision"),
+        narration=Narration(
+            headline=(headline := _headline(sight)), cause=(cause or headline) if is_lost else ""
+        ),
     )
 
 

@@ -13,7 +13,7 @@ from levels.phrases import format_sentence, shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, Figure, Message, OrderBlock, Table
 from tui.view.board.letter_keys import letters as letter_keys
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.generals.bands import army, letters, votes
@@ -72,10 +72,12 @@ def build(snapshot: Snapshot, model: Model, answers: Answers, asked: Run[Any]) -
         keys=found.keys,
         letters=letter_keys([each.choice for each in own.values()]),
         is_run=is_run,
-        turn_story=(told := account_of(played).turn_story()),
-        story="" if answers.is_whole else told,
-        headline="" if is_example else headline(played),
-        cause="" if is_example else _cause(played),
+        narration=Narration(
+            turn_story=(told := account_of(played).turn_story()),
+            story="" if answers.is_whole else told,
+            headline="" if is_example else headline(played),
+            cause="" if is_example else _cause(played),
+        ),
     )
 
 

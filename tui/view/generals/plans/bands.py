@@ -16,7 +16,7 @@ from levels.generals.tasks.plan import Plan
 from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, Figure, Letter, Message, ShownRun, Table, TableRow
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.generals.bands import army, gate, letters, votes
 from tui.view.generals.plans import proofs, stories, worlds
 from tui.view.generals.plans.draft import Dial, Draft, of_plan
@@ -36,9 +36,9 @@ def build(snapshot: Snapshot, task: Plan, has_overview: bool) -> Scene | None:
     )
     told = draft.fields()
     if scene and snapshot.claimed and task.stage.claim and task.stage.claim.shown:
-        return replace(scene, cause="")
-    return scene and replace(
-        scene, headline=told["headline"], cause=told["cause"] and (scene.cause or told["cause"])
+        return scene.narrated(cause="")
+    return scene and scene.narrated(
+        headline=told["headline"], cause=told["cause"] and (scene.narration.cause or told["cause"])
     )
 
 
@@ -78,7 +78,7 @@ def _in_three_tents(draft: Draft, machine: Machine) -> Scene | None:
         if draft.task.terms.proof
         else worlds.three(draft.snapshot, three_worlds(scenario, tents, traitors), True)
     )
-    return Scene(Columns(found, orders, side="below"), dials, is_run=True, cause=cause)
+    return Scene(Columns(found, orders, side="below"), dials, is_run=True, narration=Narration(cause=cause))
 
 
 def _of_letters(draft: Draft, machine: Machine) -> Scene:
@@ -89,7 +89,7 @@ def _of_letters(draft: Draft, machine: Machine) -> Scene:
     world = gate.world_of(names, presenter.needs(), gate.rows_of(presenter, run, True, {}), marches, False)
     cause = _why_alone(names, presenter.planned_letters(run), marches) if marches else ""
     orders, dials = of_plan(draft.dials)
-    return Scene(Columns((world,), orders), dials, is_run=run is not None, cause=cause)
+    return Scene(Columns((world,), orders), dials, is_run=run is not None, narration=Narration(cause=cause))
 
 
 def _why_alone(names: Sequence[str], planned: Sequence[PlannedLetter], marches: Sequence[bool]) -> str:
@@ -132,7 +132,7 @@ def _of_army(draft: Draft, machine: Machine) -> Scene:
             (),
         )
     board = Columns((world,), orders, side="right" if machine.processes <= 3 else "below")
-    return Scene(board, dials, is_run=run is not None, cause=cause)
+    return Scene(board, dials, is_run=run is not None, narration=Narration(cause=cause))
 
 
 def _with_price(figure: Figure, dial: Dial, price: str) -> Figure:

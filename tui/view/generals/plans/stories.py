@@ -8,7 +8,7 @@ from engine.model.orders import ORDERS, Ballot
 from levels.generals.support.stories import loyal_lieutenants, story_links
 from levels.phrases import shown
 from tui.view.board.description import UNKNOWN, Cell, Columns, Letter, Message, ShownRun, Table, TableRow
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.generals.bands import army, letters, votes
@@ -85,7 +85,7 @@ def build(draft: Draft) -> Scene | None:
         blocks=blocks,
         content_at=None if is_run else lambda at: content(readers.get(at, closest)),
         is_run=is_run,
-        cause=_cause(sight, draft, closest) if draft.failed else "",
+        narration=Narration(cause=_cause(sight, draft, closest) if draft.failed else ""),
     )
 
 

@@ -5,7 +5,7 @@ from levels.generals.tasks.cases import Cases
 from levels.key_text import KeyText
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Columns, Fate
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.generals.bands import army, gate
 
 
@@ -30,11 +30,13 @@ def build(snapshot: Snapshot, task: Cases, has_overview: bool) -> Scene | None:
         first=None if now.solved else (min(marks or (), default=0), 0),
         unfinished="" if now.solved or snapshot.drafts else KeyText("Capture a letter first, with {cycle}."),
         is_run=is_run,
-        story=KeyText(f"Right. {case.lesson} Since your first try missed, {{act}} deals another chain.")
-        if now.solved and not snapshot.over
-        else case.lesson
-        if now.solved
-        else case.story,
-        cause=task.answer(now) if is_run and not now.solved else "",
-        headline=case.lesson if snapshot.over else "",
+        narration=Narration(
+            story=KeyText(f"Right. {case.lesson} Since your first try missed, {{act}} deals another chain.")
+            if now.solved and not snapshot.over
+            else case.lesson
+            if now.solved
+            else case.story,
+            cause=task.answer(now) if is_run and not now.solved else "",
+            headline=case.lesson if snapshot.over else "",
+        ),
     )

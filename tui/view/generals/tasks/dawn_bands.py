@@ -10,7 +10,7 @@ from levels.generals.tasks.dawn import Dawn, DawnState
 from levels.phrases import shown
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, ShownRun, Table, TableRow, compared
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.generals.bands import army, decision
 from tui.view.generals.plans.worlds import small_world
 from tui.view.stage.visibility import Visibility, dealt_run_visibility
@@ -33,9 +33,11 @@ def _counting(snapshot: Snapshot, task: Dawn, sight: Visibility) -> Scene:
     return Scene(
         Columns((decision.inbox_world(sight, task.general, tables),), side="below"),
         {decision.DECISION: row if snapshot.drafts else replace(row, value="", turns=answer.label)},
-        story=f"Right: {shown(order)} is safe, no matter who lied. Now justify it.",
-        cause="" if snapshot.drafts else task.answer(now),
         unfinished="" if snapshot.drafts else "Type the number of votes first.",
+        narration=Narration(
+            story=f"Right: {shown(order)} is safe, no matter who lied. Now justify it.",
+            cause="" if snapshot.drafts else task.answer(now),
+        ),
     )
 
 
@@ -56,15 +58,15 @@ def _deciding(snapshot: Snapshot, task: Dawn, sight: Visibility) -> Scene:
     if snapshot.batch and cause and not task.safe:
         # With the goal "worlds", a wrong decision is progress, and not a failed try.
         again = task.nudge if task.nudge and now.decided[1:] else "Now the same letters arrive again."
-        return replace(asked, content=Columns(worlds), is_run=True, story=f"{cause} {again}")
+        return replace(asked, content=Columns(worlds), is_run=True).narrated(story=f"{cause} {again}")
     if not snapshot.batch and not task.safe and len(task.met(now)) > 1:
         first = next(at for at, each in enumerate(now.decided) if each != order)
         nights = [_captioned(snapshot, task, each) for each in (first, -1)]
         views = [seen(_run(task, now, each), task.general) for each in (first, -1)]
         worlds = compared(nights, ("", ""), sight.name(task.general), views)
         headline = "Either decision can be wrong."
-    return replace(
-        asked, content=Columns(worlds), is_run=True, headline="" if snapshot.batch else headline, cause=cause
+    return replace(asked, content=Columns(worlds), is_run=True).narrated(
+        headline="" if snapshot.batch else headline, cause=cause
     )
 
 

@@ -10,7 +10,7 @@ from levels.phrases import format_sentence
 from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Columns, Fate, Letter, Message
 from tui.view.board.letter_keys import FAULT_KEYS
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Place
 from tui.view.generals.bands.chart_rows import (
@@ -104,9 +104,10 @@ def day_scene(seen: VisibleDay) -> Scene:
         next((at for at in map(_place, now.mishaps[-1:]) if at in rows), None),
         option_texts={at: _options(seen, at, row) for at, row in rows.items()},
         is_run=now.ended,
-        headline=format_sentence(why) if now.ended else "",
-        cause=cause and format_sentence(cause),
         covers=("day",),
+        narration=Narration(
+            headline=format_sentence(why) if now.ended else "", cause=cause and format_sentence(cause)
+        ),
     )
 
 

@@ -228,7 +228,7 @@ def build_scene(snapshot: Snapshot, task: Exam) -> Scene | None:
         covers=("question", "answer"),
     )
     # The last answer's verdict is among the marks. Below this question, it would seem to be about it.
-    return replace(scene, reply=scene.story)
+    return scene.narrated(reply=scene.narration.story)
 
 
 _NUMBERED = re.compile(r"(?:[a-z]+ )?([0-9]+)\b")

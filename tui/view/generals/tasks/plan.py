@@ -106,7 +106,11 @@ def build_scene(snapshot: Snapshot, task: Plan) -> Scene:
     nudge = task.stage.text and task.stage.text.lost
     if task.stage.goal.expect == "impossible" and len(set(snapshot.run.now.handed)) >= _TRIES_BEFORE_DOUBT:
         nudge = nudge or "Can any plan work?"
-    return replace(scene, cause=f"{scene.cause} {nudge}") if nudge and scene.cause and draft.judged else scene
+    return (
+        scene.narrated(cause=f"{scene.narration.cause} {nudge}")
+        if nudge and scene.narration.cause and draft.judged
+        else scene
+    )
 
 
 def _knobs(scene: Snapshot, task: Plan, current: tuple[int, ...]) -> Panel:

@@ -10,7 +10,7 @@ from levels.stage.snapshot import Snapshot
 from tui.view.board.description import Cell, Columns, Message, OrderBlock, Table, TableRow
 from tui.view.board.letter_keys import choice_row, option_row
 from tui.view.board.model import Board, Panel
-from tui.view.board.scene import Scene
+from tui.view.board.scene import Narration, Scene
 from tui.view.draw.body import Row
 from tui.view.draw.lines import Line
 from tui.view.draw.rows import Rows
@@ -47,7 +47,7 @@ def build_scene(snapshot: Snapshot, task: RowExchange) -> Scene:
         scene = _counting(snapshot, sight, task) if now.phase == "count" else _ending(sight, task)
     else:
         scene = _question(snapshot, sight, task, now.phase)
-    return replace(scene, covers=("decision",), story=_story(task, now.phase), cause=task.answer(now))
+    return replace(scene, covers=("decision",)).narrated(story=_story(task, now.phase), cause=task.answer(now))
 
 
 def _question(snapshot: Snapshot, sight: Visibility, task: RowExchange, phase: Phase) -> Scene:
@@ -171,7 +171,7 @@ def _ending(sight: Visibility, task: RowExchange) -> Scene:
     headline = (
         f"Your table and {sight.name(task.opposite)}'s end in {'the same' if is_same else 'different'} votes."
     )
-    return Scene(Columns((world,)), is_run=True, headline=headline)
+    return Scene(Columns((world,)), is_run=True, narration=Narration(headline=headline))
 
 
 VIEW = TaskView(board, build_scene=build_scene)

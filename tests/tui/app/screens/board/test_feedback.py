@@ -56,7 +56,9 @@ async def test_a_failed_try_is_labelled_and_explained_above_the_rule(where: str,
         await someone.press(FAILURES[where])
         board, result = board_of(someone.session), someone.screen.result
         assert_shows(someone, "── Not yet ──")
-        assert_shows(someone, result.ending.headline if result else board.scene.cause or someone.sentence)
+        assert_shows(
+            someone, result.ending.headline if result else board.scene.narration.cause or someone.sentence
+        )
         assert someone.sentence != board.story
         rule = board.rules[:20] if someone.screen.is_on_scene else board.rules
         assert someone.says(rule) if rule else "Rule:" not in someone.shown()

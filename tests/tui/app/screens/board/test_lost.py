@@ -83,7 +83,7 @@ async def test_a_failure_replaces_the_story_and_the_next_try_starts_at_the_last_
         await you.press("4 space")
         changed = you.chosen[:2]
         await you.press("enter")
-        cause, picks = you.screen.board.scene.cause, you.session.run.picks
+        cause, picks = you.screen.board.scene.narration.cause, you.session.run.picks
         assert [you.says(text) for text in ("Not yet", cause, board.story)] == [True, True, False]
         assert "tried this before" not in you.shown()
         assert (you.says(board.rules), you.chosen[:2]) == (True, changed)

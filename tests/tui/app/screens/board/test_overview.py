@@ -64,7 +64,7 @@ async def test_each_wrong_seal_is_explained_in_its_own_words(tmp_path):
         causes = set()
         for keys in ("space down down enter", "right enter", "right enter", "right right enter"):
             await you.press(keys)
-            causes.add(you.screen.board.scene.cause)
+            causes.add(you.screen.board.scene.narration.cause)
         assert len(causes) == 4
         assert all("an old RETREAT. Its seal" in each for each in causes)
 

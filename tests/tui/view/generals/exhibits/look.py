@@ -57,7 +57,7 @@ def _still(board: Board, scene: Scene, room: RenderContext) -> Iterator[InkLine]
         scene.detail_pane(room.cursor), RenderContext(max(room.width, 80) - 2, 5, room.glyphs, lit=False)
     )
     yield from (((" ", "plain"), *line) for line in hand.lines)
-    yield ((f" {scene.headline or board.status}", "gold"),)
+    yield ((f" {scene.narration.headline or board.status}", "gold"),)
 
 
 def _lines(options: argparse.Namespace) -> Iterator[InkLine]:

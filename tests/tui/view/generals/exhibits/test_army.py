@@ -36,7 +36,7 @@ def test_a_broken_plan_shows_the_votes_of_its_run() -> None:
     run, marked = task.example(task.start), scene.exhibit.marked
     ballot = run.model.machine.ballots(marked, run.now.states[marked])[0]
     assert ballot.tie
-    assert f"L{marked} counts a tie, three to three, and retreats" in scene.cause
+    assert f"L{marked} counts a tie, three to three, and retreats" in scene.narration.cause
     voters = sorted(p for p, vote in zip(ballot.voters, ballot.votes, strict=True) if vote == "attack")
     assert f"ATTACK from {', '.join(f'L{p}' for p in voters)}" in picture(scene)
 
@@ -52,7 +52,7 @@ def test_a_broken_plan_shows_the_votes_of_its_run() -> None:
 )
 def test_the_cause_names_the_fault_and_the_tent(level: str, drafts: dict[int, str], cause: str) -> None:
     scene = board_of(drafted(level, drafts).play(Dispatch())).scene
-    assert cause in scene.cause
+    assert cause in scene.narration.cause
     for tick in range(scene.ticks(scene)):
         assert picture(scene.frame(scene, tick), 60, 11, glyphs=ASCII).isascii()
 

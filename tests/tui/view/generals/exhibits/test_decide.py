@@ -46,7 +46,7 @@ def test_every_board_fits_and_shows_every_choice(level):
         assert picture(scene, cursor=scene.start()).count("‹") == bool(scene.choices())
         if ticks := scene.ticks(scene):
             assert scene.frame(scene, ticks - 1) == scene
-    assert scene.headline
+    assert scene.narration.headline
 
 
 def test_dawn_reveals_the_traitor_and_then_both_worlds():
@@ -56,12 +56,12 @@ def test_dawn_reveals_the_traitor_and_then_both_worlds():
     dawn = send(session, "attack")
     assert "traitor" not in picture(night) + picture(dawn.frame(night, 2))
     assert "traitor" in picture(dawn)
-    assert dawn.story.startswith(
+    assert dawn.narration.story.startswith(
         "C lied, and the loyal L2 has seen both orders, so he retreats: you marched alone."
     )
     assert not any(panel.news for panel in board_of(session).panels)
     both = send(session, "retreat")
-    assert both.headline == "Either decision can be wrong."
+    assert both.narration.headline == "Either decision can be wrong."
     assert sorted(each.caption for each in both.content.worlds) == ["C is the traitor", "L2 is the traitor"]
     assert [panel.id for panel in board_of(session).panels if panel.news] == ["worlds"]
 
@@ -73,8 +73,8 @@ def test_each_night_says_how_its_letters_compare_and_draws_your_note():
     for scene, case in asked:
         text = picture(scene)
         assert f"← your note: “{case.order.upper()}”" in text
-        assert ("no note comes" in scene.story) == ("no note" in text)
-        assert ("disagree" in scene.story) == ("ATTACK”" in text and "RETREAT”" in text)
+        assert ("no note comes" in scene.narration.story) == ("no note" in text)
+        assert ("disagree" in scene.narration.story) == ("ATTACK”" in text and "RETREAT”" in text)
 
 
 def test_general_who_misreads_sees_only_the_misread_text():
@@ -82,8 +82,8 @@ def test_general_who_misreads_sees_only_the_misread_text():
     assert picture(board_of(session).scene).count("ATTACK") == 3
     assert "RETREAT" not in picture(board_of(session).scene)
     dawn = send(session, "attack")
-    assert dawn.headline == "You attacked. Nobody lied."
-    assert dawn.cause == "C meant RETREAT, but to you his word for it reads ATTACK."
+    assert dawn.narration.headline == "You attacked. Nobody lied."
+    assert dawn.narration.cause == "C meant RETREAT, but to you his word for it reads ATTACK."
     assert "RETREAT" in picture(dawn)
 
 
@@ -99,10 +99,10 @@ def test_a_wrong_decision_is_refuted_by_the_night_that_was_dealt(level, stage, o
     session = at_stage(level, stage)
     assert not picture(board_of(session).scene.detail_pane((0, 0)))
     dawn = send(session, order)
-    assert dawn.cause.startswith(cause)
+    assert dawn.narration.cause.startswith(cause)
     assert mark in picture(dawn)
     assert session.step.position.rejected
-    assert not board_of(session.play(Draft(0, order))).scene.cause
+    assert not board_of(session.play(Draft(0, order))).scene.narration.cause
 
 
 @pytest.mark.parametrize(
@@ -115,7 +115,7 @@ def test_only_a_night_that_differs_is_called_another(order, cause, tmp_path):
     send(session, "attack")
     session.play(NextStage())
     dawn = send(session, order)
-    assert dawn.cause.startswith(cause)
+    assert dawn.narration.cause.startswith(cause)
 
 
 def test_ignoring_a_sealed_second_order_leaves_you_alone():
@@ -123,7 +123,7 @@ def test_ignoring_a_sealed_second_order_leaves_you_alone():
     send(session, "attack")
     session.play(NextStage())
     dawn = send(session, "attack")
-    assert dawn.cause.startswith("C lied, and the loyal L2 has seen both")
+    assert dawn.narration.cause.startswith("C lied, and the loyal L2 has seen both")
     assert [row.cells[2].text for row in dawn.content.worlds[0].tables[0].rows] == ["ATTACK", "RETREAT"]
 
 
@@ -132,8 +132,8 @@ def test_the_question_about_the_votes_is_beside_its_answers():
     shown = " ".join(picture(asked := send(session, "attack"), cursor=asked.start()).split())
     assert "How many of your 4 votes are for ATTACK?" in shown
     assert shown.endswith("1 2 3 4")
-    assert send(session, "2").cause.startswith("More than 2 ")
-    assert send(session, "4").cause.startswith("Fewer than 4 ")
+    assert send(session, "2").narration.cause.startswith("More than 2 ")
+    assert send(session, "4").narration.cause.startswith("Fewer than 4 ")
 
 
 @pytest.mark.parametrize("generals", [4, 10, 13])
@@ -151,7 +151,7 @@ def test_the_war_room_hides_the_traitor_until_dawn(generals):
     night = picture(board_of(session).scene, 80, 18)
     assert night.count("←") + night.count("→") == generals - 1
     assert "traitor" not in night
-    assert send(session, "attack").headline.endswith("the city fell. L3 was the traitor.")
+    assert send(session, "attack").narration.headline.endswith("the city fell. L3 was the traitor.")
 
 
 def test_a_wrong_verdict_is_refuted_by_a_world_until_it_is_changed():
@@ -161,14 +161,14 @@ def test_a_wrong_verdict_is_refuted_by_a_world_until_it_is_changed():
     assert "“C told me RETREAT”" in picture(first.scene)
     assert "pairs" not in [panel.id for panel in first.panels]
     refuted = send(session, "loyal", "loyal", "traitor")
-    assert refuted.cause == "C may be a traitor: if C lied, every letter fits."
+    assert refuted.narration.cause == "C may be a traitor: if C lied, every letter fits."
     assert all(text in picture(refuted) for text in ("C, traitor", "C told L3 RETREAT", "L3, loyal"))
     changed = board_of(session.play(Draft(0, "cannot tell"))).scene
-    assert not changed.cause
+    assert not changed.narration.cause
     assert "C, traitor" not in picture(changed)
     end = send(session, "cannot tell", "loyal", "cannot tell")
     assert "L3, traitor" in picture(end)
-    assert end.headline == "L3 was the traitor, but your letters cannot prove it."
+    assert end.narration.headline == "L3 was the traitor, but your letters cannot prove it."
 
 
 @pytest.mark.parametrize(
@@ -187,7 +187,7 @@ def test_suspicion_waits_for_the_letters_or_the_forecast(label, verdict, cause):
     assert not [panel for panel in board.panels if panel.id.startswith("suspects")]
     assert verdict in picture(build(replace(previewed(session), forecast=True), board))
     sent = send(session)
-    assert sent.cause == cause
+    assert sent.narration.cause == cause
     assert (verdict if cause else "What L1 cannot rule out") in picture(sent)
 
 
@@ -195,11 +195,11 @@ def test_stranger_responds_only_to_the_letters_shown():
     session = at_stage("seal-and-wax", 2)
     refused = send(session, "yes", "no", "no", "yes")
     assert "different days" in picture(refused)
-    assert refused.cause.endswith("ATTACK is from today, RETREAT from 2 days ago.")
+    assert refused.narration.cause.endswith("ATTACK is from today, RETREAT from 2 days ago.")
     changed = board_of(session.play(Draft(3, "no"))).scene
     assert "Show me" in picture(changed)
-    assert not changed.cause
-    assert send(session, "yes", "yes").headline == "The stranger is convinced: C is a traitor."
+    assert not changed.narration.cause
+    assert send(session, "yes", "yes").narration.headline == "The stranger is convinced: C is a traitor."
 
 
 def test_a_strike_knocks_out_bricks_and_shows_its_world_until_the_law_is_repaired():

@@ -73,7 +73,7 @@ def test_the_war_room_ends_with_a_headline(protocol: str) -> None:
         session.play(Draft(0, session.batch[0].options[0].label))
         check(before, board_of(session.play(GO)).scene)
     assert board_of(session).scene is not None
-    assert "Narses" in board_of(session).scene.headline
+    assert "Narses" in board_of(session).scene.narration.headline
 
 
 def test_a_general_does_not_see_the_other_camp() -> None:
@@ -95,7 +95,7 @@ def test_a_general_does_not_see_the_other_camp() -> None:
     ],
 )
 def test_the_headline_says_who_marched(moves: tuple[Draft | Dispatch, ...], headline: str) -> None:
-    assert play("last-word", *moves, stage=2).headline == headline
+    assert play("last-word", *moves, stage=2).narration.headline == headline
 
 
 @pytest.mark.parametrize(
@@ -167,7 +167,7 @@ def test_a_failure_names_and_marks_its_cause(
     level: str, stage: int, moves: tuple[Draft | Dispatch, ...], cause: str, marked: str
 ) -> None:
     scene = play(level, *moves, stage=stage)
-    assert cause in scene.cause
+    assert cause in scene.narration.cause
     assert marked in picture(scene)
 
 
@@ -198,7 +198,7 @@ def test_x_captures_from_bundles_of_different_sizes() -> None:
 
 def test_a_partly_captured_bundle_is_counted() -> None:
     moves = (*PASS, CAPTURE, Draft(1, "capture 1 of 2"), GO)
-    assert "Belisarius got one letter " in play("the-pedlar", *moves, stage=2).cause
+    assert "Belisarius got one letter " in play("the-pedlar", *moves, stage=2).narration.cause
 
 
 def test_down_does_not_skip_the_receipts() -> None:
@@ -216,7 +216,7 @@ def test_a_safe_wait_is_told_if_it_is_too_long(hours: str, too_long: bool) -> No
     level = earlier_level("crashed-or-slow")
     session = LevelSession(replace(level, stages=level.stages[1:], bet=None))
     session.play(Draft(0, hours))
-    headline = board_of(session.play(GO)).scene.headline
+    headline = board_of(session.play(GO)).scene.narration.headline
     assert (f"{hours} hours" in headline, "longer than necessary" in headline) == (True, too_long)
 
 
@@ -224,7 +224,9 @@ def test_a_thief_who_gives_up_has_paid() -> None:
     assert "you paid (wins)" in picture(play("honest-for-profit", Draft(0, "give up"), GO))
     lost = play("honest-for-profit", *(Draft(0, "go on"), GO) * 2, Draft(0, "give up"), GO)
     assert lost.exhibit.lengths == (3, 1)
-    assert lost.story.startswith("You gave up with 1 block to the public chain's 3; yours had to be longer.")
+    assert lost.narration.story.startswith(
+        "You gave up with 1 block to the public chain's 3; yours had to be longer."
+    )
 
 
 def test_a_thief_sees_the_stake_the_chance_and_the_profit() -> None:
@@ -232,7 +234,9 @@ def test_a_thief_sees_the_stake_the_chance_and_the_profit() -> None:
     text = picture(play("honest-for-profit", *night))
     assert "Night 2 of 3. Profit: -10 gold" in text
     assert "At stake: 10 gold. Chance to win: 21%, with 9 blocks left tonight." in text
-    assert play("honest-for-profit", *night * 3).cause == "You made 30 gold less than an honest miner."
+    assert (
+        play("honest-for-profit", *night * 3).narration.cause == "You made 30 gold less than an honest miner."
+    )
 
 
 def test_a_partial_capture_is_not_called_all_and_not_drawn_as_a_letter_number() -> None:

@@ -68,10 +68,10 @@ def drafted(where, drafts):
 def test_the_cause_is_named_and_marked_only_after_submitting(where, drafts, cause, mark):
     session = drafted(where, drafts)
     before = board_of(session).scene
-    assert not before.cause
+    assert not before.narration.cause
     assert mark not in picture(before, height=16)
     after = board_of(session.play(Dispatch())).scene
-    assert cause in after.cause
+    assert cause in after.narration.cause
     assert mark in picture(after, height=16)
     assert picture(after, 60, 10, glyphs=ASCII).isascii()
 

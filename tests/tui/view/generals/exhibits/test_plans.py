@@ -43,7 +43,7 @@ def play(level: str, *moves: Draft | Dispatch) -> str:
 )
 def test_every_parameter_is_visible_and_clickable(level: str) -> None:
     scenes = [board.scene for _, board in boards(level) if isinstance(board.scene.exhibit, PlanView)]
-    assert scenes[-1].headline
+    assert scenes[-1].narration.headline
     for scene in scenes:
         for width, height in ((80, 15), (40, 15), (78, 26), (80, 12), (3, 1)):
             assert {
@@ -99,11 +99,13 @@ def test_the_reason_for_a_refusal_is_only_in_the_story() -> None:
 
 
 def test_the_city_falls_at_the_end_of_the_film() -> None:
-    won = next(board.scene for _, board in boards("the-price") if board.scene.headline)
+    won = next(board.scene for _, board in boards("the-price") if board.scene.narration.headline)
     assert "(^)" not in picture(won.frame(won, 3))
     assert "(^)" in picture(won)
 
 
 def test_a_remote_call_ends_with_the_amount_paid() -> None:
-    headline = next(board.scene.headline for _, board in boards("reliable") if board.scene.headline)
+    headline = next(
+        board.scene.narration.headline for _, board in boards("reliable") if board.scene.narration.headline
+    )
     assert headline == "The clerk ordered 10 gold, and the bank paid out 20."

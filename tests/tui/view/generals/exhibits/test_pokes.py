@@ -33,15 +33,18 @@ def test_the_picture_follows_each_clients_write(moves, first, second):
 
 
 def test_the_story_tells_of_both_leaders_and_not_of_heartbeats():
-    assert played("split-brain", CUT).scene.story == (
+    assert played("split-brain", CUT).scene.narration.story == (
         "S5 wins term 2 with the votes of S3, S4 and S5. "
         "S1 still acts as leader, but cannot commit anything with 2 of 5 servers."
     )
 
 
 def test_the_attack_on_an_old_entry_does_not_give_away_its_defence():
-    assert played("figure-eight", "restart S4").scene.story == "You played “restart S4”."
-    assert played("figure-eight", "restart S5").scene.story == "S5 overwrites E2, which nobody has committed."
+    assert played("figure-eight", "restart S4").scene.narration.story == "You played “restart S4”."
+    assert (
+        played("figure-eight", "restart S5").scene.narration.story
+        == "S5 overwrites E2, which nobody has committed."
+    )
 
 
 def test_a_settled_cluster_has_no_page_of_messages():
@@ -54,11 +57,11 @@ def test_a_client_gets_no_reply_if_a_later_leader_commits_its_write():
 
 
 def test_the_story_tells_of_an_election_that_failed_before_the_one_that_was_won():
-    assert played("split-brain", "write to S5", "cut off S5", stage=2).scene.story == (
+    assert played("split-brain", "write to S5", "cut off S5", stage=2).scene.narration.story == (
         "An election fails. S1 has 2 of the 3 votes needed: S4 has a newer last entry. "
         "S4 wins term 4 with the votes of S1, S2 and S4."
     )
-    assert played("split-brain", "cut off S5", stage=2).scene.story == (
+    assert played("split-brain", "cut off S5", stage=2).scene.narration.story == (
         "S1 saw term 2 and stepped down. S1 wins term 3 with the votes of S1, S2 and S4."
     )
 

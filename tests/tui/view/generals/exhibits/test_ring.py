@@ -161,12 +161,12 @@ def test_a_win_shows_the_deciding_votes_and_their_cross_check_in_twelve_lines():
 )
 def test_a_failure_names_its_cause_and_marks_that_tent(level, turns, tent, cause):
     scene = played(level, *turns)
-    assert cause in scene.cause
+    assert cause in scene.narration.cause
     assert [each.name for each in scene.exhibit.tents if each.marked] == [tent]
 
 
 def test_a_split_with_too_many_lies_is_not_called_agreement():
-    cause = played("twenty-five-notes", {1: "retreat"}, {1: "retreat"}).cause
+    cause = played("twenty-five-notes", {1: "retreat"}, {1: "retreat"}).narration.cause
     assert cause.startswith("L2 attacks, L1 retreats, but with 3 lies")
 
 
@@ -212,7 +212,7 @@ def test_a_digit_selects_the_seat_with_that_number(level, name):
     ],
 )
 def test_headline(level, headline):
-    assert headline in [scene.headline for scene in scenes(level)]
+    assert headline in [scene.narration.headline for scene in scenes(level)]
 
 
 def test_letters_travel_and_then_a_split_army_falls():
@@ -256,4 +256,4 @@ def test_every_choice_of_the_war_room_is_on_the_ring(protocol):
         assert places == set(range(len(session.batch)))
         assert bool(scene.exhibit.roads) == (protocol == "oral-messages-on-graph")
         session.play(Dispatch())
-    assert board_of(session).scene.headline
+    assert board_of(session).scene.narration.headline

@@ -217,9 +217,9 @@ def test_a_cause_agrees_with_a_recount(level, stage, check):
     for session in losses(level, stage, scaled(60)):
         scene = board_of(session).scene
         # A split that took too many lies is explained by the goal.
-        if "may be spent" not in scene.cause:
+        if "may be spent" not in scene.narration.cause:
             (tent,) = (p for p, each in enumerate(scene.exhibit.tents) if each.marked)
-            check(scene.cause, Recount(session.run, scene.exhibit.mine), tent)
+            check(scene.narration.cause, Recount(session.run, scene.exhibit.mine), tent)
             checked += 1
     assert checked
 
@@ -232,7 +232,7 @@ def tents_after(stage, *rounds):
             session.play(Draft(place, label))
         session.play(Dispatch())
     scene = board_of(session).scene
-    return "\n".join(map(plain, scene.draw(RenderContext(80, 17)).lines)), scene.cause
+    return "\n".join(map(plain, scene.draw(RenderContext(80, 17)).lines)), scene.narration.cause
 
 
 def test_a_vote_that_was_never_sent_is_shown_as_silence():

@@ -40,7 +40,7 @@ def notes(scene):
 
 
 def endings(level):
-    return [scene for scene in scenes(level) if scene.headline]
+    return [scene for scene in scenes(level) if scene.narration.headline]
 
 
 def ending(level):
@@ -88,7 +88,7 @@ def check(scene):
 )
 def test_levels_can_be_navigated_and_end_with_a_film(level):
     found = scenes(level)
-    first, last = found[0], next(scene for scene in found if scene.headline)
+    first, last = found[0], next(scene for scene in found if scene.narration.headline)
     check(first)
     check(last)
     frames = [last.frame(first, tick) for tick in range(last.ticks(first))]
@@ -114,14 +114,14 @@ def test_the_war_room_offers_every_choice(protocol):
 def test_a_late_letter_arrives_below_those_that_overtook_it():
     scene = ending("two-towers")
     assert picture(scene).index("slot 3 is taken") < picture(scene).index("slot 1 is taken: late")
-    assert scene.headline == "North and South both gave slot 1 to a plane."
+    assert scene.narration.headline == "North and South both gave slot 1 to a plane."
 
 
 def test_a_crash_splits_the_survivors():
     scene = ending("one-may-fall")
     assert [each.column for each in rows(scene)[-2].letters] == [1]
     assert texts(scene)[-1] == "crashes before writing to G1"
-    assert scene.headline == "G1 attacks, but G2 retreats."
+    assert scene.narration.headline == "G1 attacks, but G2 retreats."
     assert [each.is_down for each in scene.content.worlds[0].cast] == [False, False, True]
 
 
@@ -206,7 +206,7 @@ def test_endings_confirm_the_texts():
 )
 def test_the_ending_waits_for_enter(level, faults, secrets):
     before, after = (
-        "\n".join((picture(board.scene), *board.describe, board.scene.headline))
+        "\n".join((picture(board.scene), *board.describe, board.scene.narration.headline))
         for board in (played(level, *faults), played(level, *faults, END))
     )
     assert [secret for secret in secrets if secret in before] == []
@@ -238,7 +238,7 @@ def test_the_ending_waits_for_enter(level, faults, secrets):
 )
 def test_a_failure_names_its_cause_and_marks_it(level, faults, cause, evidence):
     scene = played(level, *faults, END).scene
-    assert cause in scene.cause
+    assert cause in scene.narration.cause
     assert all(text in line for text, line in zip(evidence, marked(scene), strict=True))
 
 
@@ -268,7 +268,7 @@ def test_a_cause_that_does_not_fit_a_custom_level_gives_way(scenario, goal, faul
     for label in (fault, END):
         session.play(Draft(0, label))
         session.play(Dispatch())
-    cause = board_of(session).scene.cause
+    cause = board_of(session).scene.narration.cause
     assert cause.endswith("in spite of your faults.")
     assert untrue not in cause
 
@@ -297,7 +297,7 @@ def test_a_folded_run_keeps_the_last_letters_of_the_crashed():
 
 def test_a_quiet_round_is_the_cause_of_agreement():
     scene = played("one-may-fall", "stays up").scene
-    assert scene.cause == "In round 1, G3 told G1 and G2 of RETREAT, so every survivor knew."
+    assert scene.narration.cause == "In round 1, G3 told G1 and G2 of RETREAT, so every survivor knew."
     assert ["RETREAT" in line for line in marked(scene)] == [True]
 
 
@@ -354,7 +354,7 @@ def test_a_day_that_does_not_fit_still_shows_its_refusals_and_results(level):
     start = session.step
     for _ in range(6):
         session.commit(start)
-        while not (scene := board_of(session).scene).headline:
+        while not (scene := board_of(session).scene).narration.headline:
             session.play(Draft(0, random.choice(session.batch[0].options).label))
             session.play(Dispatch())
         text = picture(scene, 80, 16)
@@ -372,4 +372,4 @@ def test_a_change_of_a_list_is_shown_where_it_happens():
     assert text.index("cuts 1/3") < text.index("crosses off Anna: list of 2") < text.index("cuts 1/2")
     day = next(panel for panel in board.panels if panel.id == "day")
     assert [row.cells[1] for row in day.body.rows if "crosses off" in row.cells[3]] == ["Dora", "Bruno"]
-    assert "no list changed" in played("the-choir", "end the day").scene.cause
+    assert "no list changed" in played("the-choir", "end the day").scene.narration.cause

@@ -41,10 +41,10 @@ def test_a_table_starts_on_a_blank_and_ends_with_the_decision(level):
         text = picture(first, width, cursor=first.start())
         assert text.count("‹") == text.count("‹?›") == 1
         assert picture(last, width, glyphs=ASCII).isascii()
-    assert not drafted.headline
+    assert not drafted.narration.headline
     assert "✓" not in picture(drafted)
     assert (
         f"{last.exhibit.deciders[0]} {last.exhibit.grid.rows[-len(last.exhibit.deciders)].cells[0].value}s"
-        in last.headline
+        in last.narration.headline
     )
     assert last.frame(drafted, last.ticks(drafted) - 1) == last

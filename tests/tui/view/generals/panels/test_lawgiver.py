@@ -36,7 +36,7 @@ def test_no_panel_gives_the_verdict_before_enter() -> None:
     for traitor, second in (("L2", "A"), ("L2", "R"), ("C", "R")):
         strike(session, "ARRRARRR", traitor, "A", second)
         made = board_of(session)
-        assert (made.act, made.status, made.scene.cause, made.scene.exhibit.revealed) == (
+        assert (made.act, made.status, made.scene.narration.cause, made.scene.exhibit.revealed) == (
             "strike",
             "",
             "",
@@ -95,7 +95,10 @@ def test_three_worlds_break_every_law_and_end_the_level() -> None:
         "World 3: C orders RETREAT, and the traitor L1 reports ATTACK. 64 laws fell.",
     ]
     assert made.scene.exhibit.broken == (cell(2, RETREAT, ATTACK),)
-    assert made.scene.headline == "Worlds 1 and 2 need ATTACK in the marked cell, but world 3 needs RETREAT."
+    assert (
+        made.scene.narration.headline
+        == "Worlds 1 and 2 need ATTACK in the marked cell, but world 3 needs RETREAT."
+    )
     assert made.letters == ()
 
 
@@ -115,7 +118,7 @@ def test_the_marked_cell_is_contradictory_whichever_world_comes_last() -> None:
             *scene.exhibit.law[marked + 1 :],
         ]
         assert not worlds[-1].breaks(tuple(flipped))
-        assert f"{needed.upper()} in the marked cell" in scene.headline
+        assert f"{needed.upper()} in the marked cell" in scene.narration.headline
 
 
 def test_chosen_world_is_shown_on_the_map_under_the_drafted_law() -> None:

@@ -134,7 +134,9 @@ def test_wrong_cells_stay_marked_until_changed() -> None:
     assert table(board_of(session), "table")[7] == "majority =✓ A✓ A✓ R× (R) R✓ R✓ (R) his own order"
     assert board_of(session).status == "One cell is wrong. Fix the marked cells and check again."
     assert column(session) == ("Column L4", ["L1 any   L2 A   L3 A   L5 A   L6 A   L7 A"])
-    assert board_of(session).scene.cause == "The six reports in column L4 have no majority for RETREAT."
+    assert (
+        board_of(session).scene.narration.cause == "The six reports in column L4 have no majority for RETREAT."
+    )
     assert events(board_of(session))[-1] == "check 1: One cell was wrong."
     session.set(4, "attack")
     assert table(board_of(session), "table")[7] == "majority =✓ A✓ A✓ A (R) R✓ R✓ (R) his own order"
@@ -213,7 +215,10 @@ def test_player_predicts_another_tents_decision() -> None:
     session.set(1, "retreat")
     session.dispatch()
     assert session.feedback == "Not yet: 1 cell is wrong."
-    assert board_of(session).scene.cause == "L2's seven votes, counting his own, have no majority for RETREAT."
+    assert (
+        board_of(session).scene.narration.cause
+        == "L2's seven votes, counting his own, have no majority for RETREAT."
+    )
     assert board_of(session).scene.exhibit.others == (("attack",) * 4 + ("retreat",) * 3,)
     session.set(1, "attack")
     session.dispatch()

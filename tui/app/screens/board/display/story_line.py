@@ -41,9 +41,13 @@ class StoryLine:
             return board.scene.status(feedback) if board.scene else feedback, "gold"
         if screen.READ_ONLY or board.scene is None:
             return board.story if board.fresh and board.story else board.status, "plain"
-        if rejected and board.scene.cause:
-            return board.scene.cause, "gold"
-        return (board.scene.story, "gold") if tells_of_run(board.scene) else (story_with_rule(board), "plain")
+        if rejected and board.scene.narration.cause:
+            return board.scene.narration.cause, "gold"
+        return (
+            (board.scene.narration.story, "gold")
+            if tells_of_run(board.scene)
+            else (story_with_rule(board), "plain")
+        )
 
     @property
     def is_telling(self) -> bool:
