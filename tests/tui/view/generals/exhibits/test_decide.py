@@ -109,7 +109,7 @@ def test_a_wrong_decision_is_refuted_by_the_night_that_was_dealt(level, stage, o
     ("order", "cause"), [("retreat", "L2 lied"), ("attack", "On another night with the same letters, C lied")]
 )
 def test_only_a_night_that_differs_is_called_another(order, cause, tmp_path):
-    text = next(FOLDER.parent.glob("0*/three-tents.toml")).read_text(encoding="utf-8")
+    text = (FOLDER.parent / "retired/three-tents.toml").read_text(encoding="utf-8")
     (tmp_path / "safe.toml").write_text(text.replace('make = "worlds"', 'make = "safe"'), encoding="utf-8")
     session = LevelSession(load(tmp_path / "safe.toml"))
     send(session, "attack")
