@@ -18,13 +18,14 @@ from textual._time import get_time
 from textual._xterm_parser import XTermParser
 from textual.app import App
 from textual.driver import Driver
+from textual.keys import _character_to_key
 from textual.message import Message
 from textual.screen import Screen
 from textual.strip import Strip
 
 __all__ = [
     "CompositorUpdate", "LayoutUpdate", "Parser", "XTermParser", "active_app", "active_message_pump",
-    "cancel_click", "crash_of", "driver_of", "get_time", "is_stopped", "strips_of",
+    "cancel_click", "crash_of", "driver_of", "get_time", "is_stopped", "key_name", "strips_of",
 ]  # fmt: skip
 
 
@@ -46,6 +47,11 @@ def cancel_click(app: App[Any]) -> None:
 def is_stopped(message: Message) -> bool:
     """Whether a handler has called the message's `stop`."""
     return message._stop_propagation
+
+
+def key_name(character: str) -> str:
+    """The name of the key that types a character, such as "question_mark"."""
+    return _character_to_key(character)
 
 
 def strips_of(screen: Screen[Any]) -> list[Strip]:

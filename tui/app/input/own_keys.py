@@ -6,14 +6,15 @@ from copy import copy
 from functools import lru_cache
 from typing import get_args
 
-from textual.keys import Keys, _character_to_key
+from textual.keys import Keys
 
 from levels.format.io.sanitize import clean
 from tui.app.input.key_bindings import KeyBindings, joined_later
 from tui.app.input.keymap import BY_ID, Scope, scope_commands, shown
+from tui.textual_internals import key_name
 
 _NAMES = {key.value for key in Keys} | {f"f{number}" for number in range(1, 25)}
-_NAMES |= {_character_to_key(each) for each in "+-/<>@\\_"}  # These differ from their Unicode names.
+_NAMES |= {key_name(each) for each in "+-/<>@\\_"}  # These differ from their Unicode names.
 _MODIFIERS = {"shift", "ctrl", "alt", "super", "hyper", "meta"}
 
 
@@ -52,7 +53,7 @@ def _default_key(id: str) -> str:
 def _name(key: str) -> str:
     """The Textual name of a key, or "" if it is unknown."""
     if len(key) == 1:
-        return _character_to_key(key)
+        return key_name(key)
     *modifiers, last = key.lower().split("+")
     if not _MODIFIERS.issuperset(modifiers):
         return ""
@@ -62,7 +63,7 @@ def _name(key: str) -> str:
         return "+".join([*modifiers, last])
     try:
         # Textual names symbols after their Unicode names, as in question_mark.
-        return _character_to_key(unicodedata.lookup(last.replace("_", " ")))
+        return key_name(unicodedata.lookup(last.replace("_", " ")))
     except KeyError:
         return ""
 
