@@ -27,6 +27,7 @@ FLAGS = [
     "--disable-3d-apis",  # WebGL without a GPU is slow.
     "--disable-quic",
     "--no-proxy-server",
+    "--js-flags=--wasm-tiering-budget=500000000",  # Optimize only the hottest code: a tab lives for seconds.
     f"--host-resolver-rules=MAP {HOST} 127.0.0.1, MAP * ~NOTFOUND",
 ]
 TIMEOUT_MS = 120_000
