@@ -3,6 +3,7 @@
 import gc
 import os
 import pickle
+import re
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import nullcontext
@@ -38,6 +39,15 @@ gc.set_threshold(500_000, 20, 50)
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--level", metavar="ID", help="run only the tests of one level")
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """`make test` need not import the files that are marked as slower in their entirety."""
+    if config.getoption("markexpr") == "not slow and not soak" and collection_path.match("test_*.py"):
+        text = collection_path.read_text(encoding="utf-8")
+        if re.search(r"(?m)^pytestmark = \[?pytest\.mark\.(slow|soak)\b", text):
+            return True
+    return None
 
 
 @pytest.hookimpl(tryfirst=True)
