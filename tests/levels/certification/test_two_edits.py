@@ -11,7 +11,7 @@ from tests.soak import times_scale
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("id", "number"), [("payday", 2), ("the-voting-urn", 2), ("north-or-south", 2)])
+@pytest.mark.parametrize(("id", "number"), [("payday", 3), ("the-voting-urn", 1), ("north-or-south", 2)])
 def test_a_sample_near_a_shipped_solution_passes(id, number):
     night, rng = nights_of(shipped().level(id))[number - 1], Random(id)
     firsts = rng.choices(neighbours(night, night.solution), k=times_scale(60))

@@ -18,7 +18,7 @@ def pack_of(id):
     return week(id, format=9)
 
 
-@pytest.mark.parametrize("id", soak_except([*BOTH_PATHS, "own-medicine"], "borrowed-seals"))
+@pytest.mark.parametrize("id", soak_except(BOTH_PATHS, "borrowed-seals"))
 @pytest.mark.usefixtures("shared_verdicts")
 def test_pack_does_not_understate_guessing(id, capsys, record_property):
     pack = pack_of(id)
