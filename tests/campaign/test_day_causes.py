@@ -305,6 +305,13 @@ def same_shares(day, members, when):
     assert among == {"3 members" if when == "before" else "2 members"}
 
 
+@says(r"(.+) got the message in time, so no list changed, and the shares match")
+def same_lists(day, members):
+    everybody = day.everyone(members)
+    assert {len(day.states[p].views) for p in everybody} == {1}
+    assert {dict(day.machine.facts(p, day.states[p]))["among"] for p in everybody} == {"3 members"}
+
+
 @says(r"“slot (\d) is taken” reached (\w+) before its next plane called, so it skipped that slot")
 def skipped(day, slot, tower):
     assert int(slot) in [e.payload.slot for e in day.got(to=day.who(tower))]

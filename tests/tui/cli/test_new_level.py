@@ -95,16 +95,16 @@ def test_a_copy_needs_no_name(capsys: pytest.CaptureFixture[str]) -> None:
 
 
 def test_unknown_template_level_is_an_error(capsys: pytest.CaptureFixture[str]) -> None:
-    assert run(["new", "mine", "--like", "the-ordre"]) == 2
-    assert capsys.readouterr().err == "there is no level “the-ordre”; did you mean “the-order”?\n"
+    assert run(["new", "mine", "--like", "three-al"]) == 2
+    assert capsys.readouterr().err == "there is no level “three-al”; did you mean “three-all”?\n"
     assert not Path("mine.toml").exists()
 
 
 @pytest.mark.parametrize("command", ["check", "simulate", "solve"])
 def test_shipped_level_can_be_given_by_id(command: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert run([command, "the-order"]) == 0
-    assert run([command, "the-ordre"]) == 2
-    assert capsys.readouterr().err == "there is no file or level “the-ordre”; did you mean “the-order”?\n"
+    assert run([command, "three-al"]) == 2
+    assert capsys.readouterr().err == "there is no file or level “three-al”; did you mean “three-all”?\n"
 
 
 @pytest.mark.parametrize(

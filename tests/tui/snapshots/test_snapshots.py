@@ -68,7 +68,7 @@ Each gets three snapshots: its first board and a failed try at 80x24, and a win 
 """
 
 ARCHIVED_SCENES = {
-    "Roads": ("the-tired-city", 1),
+    "RoadsView": ("the-tired-city", 1),
     "Evenings": ("chain-of-worlds", 1),
     "Night": ("crashed-or-slow", 1),
     "NoticeView": ("crashed-or-slow", 2),
@@ -119,7 +119,7 @@ SHOTS = {
     **{f"bands-{name}-failed": Shot(board(*state)) for name, state in BANDS.items()},
     **{f"bands-{name}-won": Shot(board(id, at, solved), size=LARGE) for name, (id, at, _) in BANDS.items()},
     "scene-TwoWorlds-won": SceneShot(board("twin-worlds", 1, solved), scene="TwoWorlds"),
-    "scene-AttackView-first": SceneShot(board("dominoes", 3), *["enter"] * 3, "i", scene="AttackView"),
+    "scene-RoundsView-first": SceneShot(board("dominoes", 3), *["enter"] * 3, "i", scene="RoundsView"),
     "scene-QuorumView-first": SceneShot(board("echo-ready", 2, failed), "i", scene="QuorumView"),
     "scene-PlannedVotes-first": SceneShot(board("the-fourth-general"), "enter", "i", scene="PlannedVotes"),
     "scene-NightOfBribes-first": SceneShot(board("retreat-to-be-safe", 2), scene="NightOfBribes"),
@@ -295,7 +295,7 @@ def test_slow_screen(name, compare):
 
 
 def test_every_exhibit_has_a_snapshot():
-    packages = map(import_module, ("tui.view.generals", "tui.view.protocols", "tui.view.war_room"))
+    packages = map(import_module, ("tui.view.generals", "tui.view.protocols"))
     found = (each for p in packages for each in pkgutil.walk_packages(p.__path__, f"{p.__name__}."))
     modules = [import_module(each.name) for each in found]
     classes = {each for module in modules for each in vars(module).values() if isinstance(each, type)}
