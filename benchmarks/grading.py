@@ -122,7 +122,7 @@ def _peak_memory() -> float:
 
 
 def _record() -> None:
-    from tests.levels.game.test_workings import drawn, won
+    from tests.levels.game.workings_helpers import drawn, won
 
     plays = {
         level.id: [

@@ -5,18 +5,13 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import BrowserContext
 
+from tests.browser.blank_page_helpers import PASTE
 from tests.browser.conftest import Server
 from tests.browser.course import run
 from tests.browser.tab import Tab
-from tests.browser.test_touch import touch
+from tests.browser.touch_helpers import touch
 from tests.levels.typed.service.samples import text_of
 from tests.levels.typed.treaty import TWO_PHASE
-
-PASTE = """text => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", text);
-    terminal.textarea.dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true}));
-}"""
 
 
 def test_a_protocol_is_typed_kept_over_a_reload_and_wins(browser: BrowserContext, server: Server) -> None:

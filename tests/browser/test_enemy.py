@@ -6,8 +6,8 @@ from typing import Any
 
 from playwright.sync_api import BrowserContext
 
+from tests.browser.blank_page_helpers import PASTE
 from tests.browser.tab import Tab
-from tests.browser.test_blank_page import PASTE
 from tests.levels.typed.senate import samples as senate
 from tests.levels.typed.service.samples import WRONG, text_of
 

@@ -5,10 +5,10 @@ from pathlib import Path
 
 from playwright.sync_api import BrowserContext
 
+from tests.browser.blank_page_helpers import PASTE
 from tests.browser.conftest import Server
 from tests.browser.course import run
 from tests.browser.tab import Tab
-from tests.browser.test_blank_page import PASTE
 from tests.levels.typed.service.samples import text_of
 
 WORKFLOW = Path(__file__).parents[2] / ".github/workflows/pages.yml"

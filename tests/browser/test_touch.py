@@ -6,12 +6,7 @@ import pytest
 
 from tests.browser.course import CLASS, grade
 from tests.browser.tab import TEXT, Tab
-
-
-def touch(width, height):
-    device = {"viewport": {"width": width, "height": height}, "has_touch": True, "is_mobile": True}
-    return pytest.param(device | {"timezone_id": "Asia/Kolkata"}, id=f"{width}x{height}")
-
+from tests.browser.touch_helpers import touch
 
 PROBLEMS = """[...document.querySelectorAll("button")].flatMap(button => {
     if (!button.checkVisibility()) return [];

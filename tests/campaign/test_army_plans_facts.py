@@ -11,7 +11,7 @@ from levels.game import moves
 from levels.game.session import LevelSession
 from levels.generals.arguments.sharding import Troop
 from levels.generals.judges.oracle import fault_free_run
-from tests.campaign.test_machines_facts import plan
+from tests.campaign.machines_facts_helpers import plan
 from tests.tui.view.generals.exhibits.look import boards, picture
 from tui.view.game_board import board_of
 

@@ -22,9 +22,9 @@ from levels.format.scenario import Scenario
 from levels.game.opening import level_for_transcript
 from levels.stage.playable import PlayableStage
 from levels.store.transcript import Header
-from tests.campaign.test_lesson_facts import table
-from tests.campaign.test_machines_facts import holding, plan
-from tests.released.test_level_forms import RELEASED
+from tests.campaign.lesson_facts_helpers import table
+from tests.campaign.machines_facts_helpers import holding, plan
+from tests.released.level_forms_helpers import RELEASED
 from tui.cli.commands.solve import solve_files
 
 

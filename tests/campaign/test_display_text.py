@@ -8,7 +8,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from tests.levels.nonsense import GAMES
-from tests.released.test_first_release import EXPECTED
+from tests.released.first_release_helpers import EXPECTED
 from tests.soak import soak
 
 PARTS = 6

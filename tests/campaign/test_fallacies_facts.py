@@ -13,7 +13,7 @@ from levels.format.campaign import shipped
 from levels.game.session import LevelSession
 from levels.generals.tasks.plan import Plan
 from levels.stage.playable import PlayableStage
-from tests.campaign.test_machines_facts import holding, plan
+from tests.campaign.machines_facts_helpers import holding, plan
 from tests.earlier_levels import earlier_level
 from tests.soak import soak_except
 from tui.app.widgets.regions import text_height

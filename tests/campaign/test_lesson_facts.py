@@ -20,26 +20,11 @@ from engine.model.transitions import Model
 from engine.oracle.epistemic.worlds import behaviours
 from engine.oracle.oral.solver import fewest_lies
 from engine.protocols.oral.oral_messages import OralMessages
-from levels.format.campaign import shipped
-from levels.format.level import Level
 from levels.format.upgrade.archived_levels import released_versions
 from levels.generals.tasks.law import VIEWS, WORLDS, LawState, LawWorld, cell, surviving_laws
-from levels.generals.tasks.table import TableState, VoteTableTask
+from levels.generals.tasks.table import TableState
 from levels.stage.playable import PlayableStage
-
-
-def level(id: str) -> Level:
-    return shipped().level(id)
-
-
-def playing(id: str, number: int = 0) -> PlayableStage:
-    return PlayableStage(level(id).stages[number])
-
-
-def table(id: str, number: int) -> VoteTableTask:
-    model = playing(id, number).model
-    assert isinstance(model, VoteTableTask)
-    return model
+from tests.campaign.lesson_facts_helpers import level, playing, table
 
 
 def predicted(id: str) -> str:

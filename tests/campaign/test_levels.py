@@ -18,9 +18,9 @@ from levels.stage.advice import claims
 from levels.stage.playable import PlayableStage
 from levels.typed.rulings import rule, tidied
 from tests.earlier_levels import number_claim_pack
-from tests.engine.checker.live.test_protocols import assert_plays_as_told
+from tests.engine.checker.live.protocols_helpers import assert_plays_as_told
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.sentences import assert_is_true
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
 from tests.soak import soak, soak_except
 from tui.view.campaign.cards import main_ids, main_path

@@ -10,25 +10,9 @@ from engine.model.orders import ATTACK, ORDERS, RETREAT, majority
 from engine.protocols.asynchronous.longest_chain import best_theft, exact, theft
 from engine.protocols.synchronous.majority_vote import Computer, MajorityVote
 from levels.format.campaign import shipped
-from levels.generals.tasks.plan import Plan
 from levels.generals.tasks.race import LEAVE, MiningRace, RaceState
 from levels.stage.playable import PlayableStage
-
-
-def plan(id: str, number: int = 0) -> Plan:
-    model = PlayableStage(shipped().level(id).stages[number]).model
-    assert isinstance(model, Plan)
-    return model
-
-
-def holding(task: Plan) -> dict[tuple[str, ...], int]:
-    """The labels of all plans that hold -> what they cost."""
-    return {
-        tuple(knob.labels[pick] for knob, pick in zip(task.knobs, picks, strict=True)): cost
-        for cost, picks in task.settings
-        if task.outcome(picks).holds
-    }
-
+from tests.campaign.machines_facts_helpers import holding, plan
 
 # four-computers
 

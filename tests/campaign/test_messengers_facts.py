@@ -13,7 +13,7 @@ from levels.format.campaign import shipped
 from levels.game.moves import Dispatch, Draft, NextStage
 from levels.game.session import LevelSession
 from levels.generals.tasks.day import DayState, FaultInjectionTask
-from tests.campaign.test_machines_facts import holding, plan
+from tests.campaign.machines_facts_helpers import holding, plan
 from tui.view.generals.tasks.day_narrator import narrator
 
 

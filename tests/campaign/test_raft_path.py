@@ -12,7 +12,7 @@ from levels.cards.text.program import program_of
 from levels.cards.tricks import tricks
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from tests.levels.cards.test_whole_enemy import assert_is_a_failing_run
+from tests.levels.cards.whole_enemy_helpers import assert_is_a_failing_run
 from tests.soak import soak
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_verdicts")]

@@ -12,7 +12,7 @@ from levels.game.moves import Dispatch, Draft
 from tests.levels.stages import at_stage
 from tests.soak import scaled, soak
 from tests.tui.view.generals.exhibits.look import picture
-from tests.tui.view.generals.exhibits.test_ring_causes import Recount, losses
+from tests.tui.view.generals.exhibits.ring_causes_helpers import Recount, losses
 from tui.view.game_board import board_of
 
 

@@ -8,9 +8,8 @@ import pytest
 from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
 from tests.campaign.plain_player import STAGES, Lines, PlainPlayer, opened
+from tests.campaign.undo_helpers import seen
 from tests.soak import seeds_for, soak_except
-from tui.plain.options import NumberedMenu
-from tui.view.board.as_text import panel_lines
 from tui.view.game_board import board_of
 
 SAMPLE = (
@@ -22,13 +21,6 @@ SAMPLE = (
     ("honest-for-profit", 1),
     ("figure-eight", 1),
 )
-
-
-def seen(session: LevelSession) -> list[object]:
-    """The board, without what it remembers of undone moves: the timeline, and what was tried."""
-    board = board_of(session.step.position.updated(endings=(), tricks=frozenset(), tried_out=None))
-    panels = [panel_lines(panel) for panel in board.panels if panel.id != "timeline"]
-    return [panels, list(NumberedMenu(board).lines()), board.header]
 
 
 def test_the_board_tells_two_moments_of_a_crash_apart():

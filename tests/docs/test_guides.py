@@ -19,7 +19,7 @@ from levels.format.tracks import extras
 from tests.docs.pages import GUIDES, ROOT, File, example_levels, save, steps, text
 from tests.paths import RELEASED_IDS, SECOND_PATH
 from tests.soak import soak
-from tests.tui.test_app import settled
+from tests.tui.app_helpers import settled
 from tui.app.screens.base import GameScreen
 from tui.capture.screenshots import _draw_generals
 from tui.cli import launch

@@ -21,6 +21,7 @@ from levels.store.transcript import read_transcript
 from levels.war_room import Sandbox, Setting, open_war_room
 from levels.war_room.opening import replay_war_room, resume_war_room
 from levels.war_room.setting import controllers_by_owner
+from tests.levels.cast_oracle_helpers import BESIDE, EVENINGS
 from tests.levels.samples import TWO_ROUNDS
 from tests.sessions import previewed
 from tui.cli.commands.simulate import simulate
@@ -68,50 +69,7 @@ agent = "oracle"
 """
 
 PREVIEW = "\n[board]\npreview = true\n"
-BESIDE = """\
-format = 1
-id = "beside"
-title = "Beside"
-source = "slides 20-24"
-idea = "Two liars."
-theorem = "Theorem 1"
-[scenario]
-protocol = "oral-messages"
-generals = 7
-depth = 1
-order = "attack"
-traitors = [0, 6]
-[player]
-role = "traitor"
-seats = [{mine}]
-[cast."traitor:{his}"]
-agent = "oracle"
-[goal]
-break = "agreement"
-measure = "lies"
-par = 3
-[text]
-before = "You are not alone."
-won = "They part."
-"""
 
-HEAD, _, REST = BESIDE.partition("[scenario]")
-TABLES, _, TEXT = REST.partition("[text]")
-EVENINGS = (
-    HEAD
-    + "".join(
-        ("[scenario]" + TABLES)
-        .format(mine=mine, his=his)
-        .replace("[", "[stage.")
-        .replace("[stage.0, 6]", "[0, 6]")
-        .replace(f"[stage.{mine}]", f"[{mine}]")
-        .replace("[stage.scenario]", "[[stage]]\n[stage.scenario]")
-        for mine, his in ((0, 6), (6, 0))
-    )
-    + "[text]"
-    + TEXT
-)
-"""Two evenings: in the first the player speaks before his fellow, in the second the fellow speaks first."""
 
 BETWEEN = (
     BESIDE.format(mine="1, 6", his=3)

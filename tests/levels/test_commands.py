@@ -1,10 +1,8 @@
 """Output and exit codes of the headless commands."""
 
-import io
 import json
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 import tomli
@@ -18,6 +16,7 @@ from levels.game.opening import open_session, replay, resume
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.earlier_levels import earlier_file
+from tests.levels.commands_helpers import said
 from tests.levels.stages import win
 from tui.cli.commands.check import check_paths
 from tui.cli.commands.export import export_levels
@@ -28,13 +27,6 @@ from tui.cli.commands.selftest import selftest
 from tui.cli.commands.solve import solve_files
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("few_random_plays")]
-
-
-def said(command: Callable[..., int], *given: Any, **options: Any) -> tuple[int, str, str]:
-    """A command's exit code and what it printed."""
-    out, err = io.StringIO(), io.StringIO()
-    code = command(*given, **options, out=out, err=err)
-    return code, out.getvalue(), err.getvalue()
 
 
 @pytest.fixture

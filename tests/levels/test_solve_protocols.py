@@ -1,9 +1,7 @@
 """Oracle verdicts beyond oral messages: exact if the search is exhaustive, otherwise "unknown"."""
 
-import io
 import json
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -11,7 +9,7 @@ from engine.protocols import PROTOCOLS
 from levels.format.level_schema import schema
 from levels.war_room.examples import EXAMPLES_FOLDER
 from tests.levels.examples import example
-from tui.cli.commands.solve import solve_files
+from tests.levels.solve_protocols_helpers import solved
 
 FLOOD = """
 [scenario]
@@ -60,14 +58,6 @@ inputs = ["retreat", "retreat", "attack"]
 break = "{goal}"
 measure = "steps"
 """
-
-
-def solved(folder: Path, text: str) -> tuple[int, dict[str, Any]]:
-    file = folder / "a.toml"
-    file.write_text(text, encoding="utf-8")
-    out = io.StringIO()
-    code = solve_files([str(file)], as_json=True, out=out, err=out)
-    return code, json.loads(out.getvalue().splitlines()[0])
 
 
 @pytest.mark.parametrize(("rounds", "verdict", "par"), [(1, "winnable", 1), (2, "impossible", None)])

@@ -11,7 +11,6 @@ import re
 import shutil
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -30,14 +29,12 @@ from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.war_room import replay_war_room, resume_war_room
 from tests.quick_wins import quick_wins
-from tests.released.data import DATA
+from tests.released.first_release_helpers import EXPECTED, RELEASED
 from tui.cli.commands.export import export_levels
 from tui.cli.commands.replay import replay_files
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
 
-RELEASED = DATA["2807cc6"]
-EXPECTED: dict[str, dict[str, Any]] = json.loads((RELEASED / "expected.json").read_text(encoding="utf-8"))
 LESSON = (
     "last-word", "the-order", "three-tents", "retreat-to-be-safe", "rule-forge", "count-the-notes",
     "the-fourth-general", "three-all", "columns-of-truth", "another-round",

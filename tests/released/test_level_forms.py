@@ -5,7 +5,6 @@
 """
 
 import tomllib
-from pathlib import Path
 
 import pytest
 
@@ -14,9 +13,7 @@ from levels.format.campaign import shipped
 from levels.format.io.toml_text import toml_text
 from levels.format.play_digest import wording_of
 from levels.format.upgrade.archived_levels import FOLDER, RELEASED_FILE, played_version
-
-FORMS = Path(__file__).with_name("level-forms.tsv")
-RELEASED = [tuple(line.split("\t")) for line in FORMS.read_text(encoding="utf-8").splitlines()]
+from tests.released.level_forms_helpers import FORMS, RELEASED
 
 
 @pytest.mark.parametrize(("id", "digest"), RELEASED, ids=lambda text: text[:20])

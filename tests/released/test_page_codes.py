@@ -1,6 +1,5 @@
 """A wrong typed protocol as a friend code of an earlier release, and as the puzzle that it opens."""
 
-import hashlib
 import zlib
 from dataclasses import replace
 from functools import cache
@@ -14,7 +13,6 @@ from levels.cards import puzzle as par
 from levels.cards.certify import problems_of
 from levels.cards.explain.diagnosis import explain
 from levels.cards.tricks import tricks
-from levels.format.campaign import shipped
 from levels.format.friend_code import FriendCodeError, OrdersCode
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
@@ -23,9 +21,7 @@ from levels.format.page.page import page_of
 from levels.game.fooled import open_sent
 from levels.typed import puzzle
 from levels.typed.protocol_code import puzzle_text
-
-LEVEL = shipped().level("first-page")
-STARTER = page_of(LEVEL).file.page.starter
+from tests.released.page_codes_helpers import LEVEL, STARTER
 
 
 def code_of_text(level, text):
@@ -37,11 +33,6 @@ def code_of_text(level, text):
 @cache
 def starter_code():
     return code_of_text(LEVEL, STARTER)
-
-
-def with_noise(blocks):
-    """Text that does not compress."""
-    return f"NOISE = '{''.join(hashlib.sha256(bytes(at)).hexdigest() for at in range(blocks))}'\n{STARTER}"
 
 
 def endings(text):

@@ -16,7 +16,7 @@ from levels.game.opening import open_session, replay
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.typed.wins import par_of
-from tests.levels.course.grading.test_searches import tried
+from tests.levels.course.grading.searches_helpers import tried
 from tests.levels.course.grading.tries import submission
 from tests.levels.typed.samples import text_of
 from tests.quick_wins import quick_wins

@@ -2,7 +2,6 @@
 
 import io
 import json
-from collections import defaultdict
 from typing import NamedTuple
 
 import pytest
@@ -12,6 +11,7 @@ from levels.format.upgrade.archived_levels import FOLDER
 from levels.store.home import Home
 from strategikon import moves, play, shipped, start
 from tests.released.data import DATA
+from tests.released.scripts_helpers import WINS
 from tests.soak import soak_except
 from tui.cli.entry import run
 
@@ -34,7 +34,6 @@ class Win(NamedTuple):
     moves: tuple[str, ...]
 
 
-WINS = defaultdict(list)
 for row in (DATA["d45f59c67"] / "scripts.tsv").read_text(encoding="utf-8").splitlines():
     id, seed, lines, words = row.split("\t")
     WINS[id].append(Win(int(seed), tuple(lines.split("|")), tuple(words.split("|"))))

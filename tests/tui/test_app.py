@@ -2,13 +2,13 @@
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from levels.format.campaign import shipped
 from levels.store.home import Home
 from tests.tui.app.screens.player import Player
+from tests.tui.app_helpers import LARGE, SMALL, match_of, settled, status
 from tests.tui.small_pack import PACK, leave_unfinished
 from tui.app.input.keymap import BY_ID
 from tui.app.main import StrategikonApp
@@ -22,35 +22,16 @@ from tui.app.screens.too_small import SmallScreen
 from tui.app.widgets.board import BoardView
 from tui.app.widgets.choice_list import Choices
 from tui.app.widgets.clickable_footer import KeyLine
-from tui.app.widgets.status import StatusLine
 from tui.capture.screenshots import MemoryHome
 
 Make = Callable[..., StrategikonApp]
-SMALL, LARGE = (80, 24), (120, 36)
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted", "ordered_keys")]
-
-
-def status(app: StrategikonApp) -> str:
-    """What the status line says."""
-    return app.screen.query_one(StatusLine).text
 
 
 def footer(app: StrategikonApp) -> dict[str, str]:
     """The footer: key -> words."""
     return dict(app.screen.query_one(KeyLine)._keys)
-
-
-def match_of(app: StrategikonApp) -> Any:
-    """The match that is played."""
-    assert isinstance(app.screen, PlayScreen)
-    return app.screen.session
-
-
-async def settled(app: StrategikonApp, pilot: Any) -> None:
-    """Until slow moves are made and everything is drawn."""
-    await app.workers.wait_for_complete()
-    await pilot.pause()
 
 
 # The campaign.

@@ -9,12 +9,12 @@ from queue import SimpleQueue
 import pytest
 
 from engine.challenge.catalog import CHALLENGES
-from engine.challenge.search import search
 from levels.format.campaign import shipped
 from levels.lab.child import Child
-from levels.lab.report import ChallengeResult, starter
+from levels.lab.report import starter
 from levels.lab.runner import check
 from levels.store.home import Home
+from tests.tui.challenge_watch_helpers import FORGETFUL, MAJORITY, finished, save, slides_for, text_of
 from tests.tui.pseudo_terminal import PseudoTerminal
 from tui.app.modes.challenge import ChallengeApp
 from tui.app.modes.challenge_watcher import Watcher
@@ -22,38 +22,8 @@ from tui.app.widgets.status import StatusLine
 from tui.cli.entry import run
 from tui.view.board.film import Animation
 from tui.view.draw.body import RenderContext
-from tui.view.reports.challenge_slides import result_slides
 
 FOUR = CHALLENGES["four-generals"]
-MAJORITY = """
-def say(me, to, order, heard):
-    return order or heard[0][0] or "retreat"
-def decide(me, order, heard):
-    return "attack" if (heard[0] + heard[1]).count("attack") > 1 else "retreat"
-"""
-FORGETFUL = MAJORITY.replace("heard[0] + ", "")
-
-
-def slides_for(name, source):
-    """Check a general in this process."""
-    general = {}
-    exec(source, general)
-
-    def ask(q):
-        return general["decide"](q.me, q.order, q.heard) if q.to is None else general["say"](*q)
-
-    return result_slides(ChallengeResult(CHALLENGES[name], search(CHALLENGES[name], ask), {}), [])
-
-
-def text_of(slide):
-    return "\n".join((slide.caption or slide.board.panels[0].body).text())
-
-
-def save(text, poll, file="general.py"):
-    Path("new").write_text(text, encoding="utf-8")
-    os.replace("new", file)
-    poll()
-    poll()
 
 
 @pytest.fixture
@@ -61,12 +31,6 @@ def app(tmp_path, monkeypatch, unpainted):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("tui.app.modes.challenge.POLL_SECONDS", 1e6)
     return ChallengeApp(Watcher(FOUR, ["general.py"], check), home=Home(tmp_path / "home"), pack=shipped())
-
-
-def finished(app):
-    app.watcher.job.result()
-    app.poll()
-    return text_of(app.playback.slides[app.playback.index])
 
 
 @pytest.mark.parametrize(

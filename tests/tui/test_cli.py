@@ -4,29 +4,18 @@ import json
 import os
 import subprocess
 import sys
-from contextlib import redirect_stderr, redirect_stdout
 from datetime import date
-from io import StringIO
 from pathlib import Path
 
 import pytest
 
 from tests.soak import soak
+from tests.tui.cli_helpers import strategikon
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
-
-
-def strategikon(*arguments: str, home: Path, stdin: str = "") -> subprocess.CompletedProcess[str]:
-    """Run the command in this process."""
-    out, err = StringIO(), StringIO()
-    with pytest.MonkeyPatch.context() as patch, redirect_stdout(out), redirect_stderr(err):
-        patch.setenv("STRATEGIKON_HOME", str(home))
-        patch.setattr(sys, "stdin", StringIO(stdin))
-        code = run(arguments)
-    return subprocess.CompletedProcess(arguments, code, out.getvalue(), err.getvalue())
 
 
 def in_new_process(

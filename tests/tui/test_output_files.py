@@ -8,7 +8,7 @@ import pytest
 from levels.format import campaign
 from levels.game.session import LevelSession
 from levels.store.outputs import Outputs
-from tests.tui.test_recording import lost
+from tests.tui.recording_helpers import lost
 from tui.capture.screenshots import draw_play
 from tui.cli.entry import run
 

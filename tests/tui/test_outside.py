@@ -11,8 +11,8 @@ from levels.game import moves, opening
 from levels.game.move_rules import Refused
 from levels.game.play import play
 from levels.store.home import Home
+from tests.tui.app_helpers import SMALL, match_of, settled, status
 from tests.tui.small_pack import PACK, leave_unfinished
-from tests.tui.test_app import SMALL, match_of, settled, status
 from tui.app.main import StrategikonApp
 from tui.app.screens.board.briefing import BriefingScreen
 from tui.app.screens.board.play import PlayScreen

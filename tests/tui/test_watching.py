@@ -11,7 +11,7 @@ from levels.format.campaign import shipped
 from levels.game.session import Session
 from levels.store.home import Home
 from tests.sessions import hints_shown
-from tests.tui.test_app import SMALL, settled, status
+from tests.tui.app_helpers import SMALL, settled, status
 from tui.app.modes.watch import MAX_MISSING_POLLS, FileErrors, WatchingApp
 from tui.app.screens.board.briefing import BriefingScreen
 from tui.app.screens.board.play import PlayScreen

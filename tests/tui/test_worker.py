@@ -13,7 +13,7 @@ from engine.oracle.question import SearchLimits
 from levels.game.moves import Hint
 from levels.game.session import Session
 from levels.stage.turns import Stopped
-from tests.tui.app.screens.board.test_oracle import quick, until
+from tests.tui.app.screens.board.oracle_helpers import quick, until
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.small_pack import PACK
 from tui.app.screens import worker

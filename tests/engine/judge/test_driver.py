@@ -17,9 +17,9 @@ from levels.typed.rulings import rule
 from levels.typed.saved_tries import SavedTry, saved_ruling
 from tests.engine.simulator.simulated import weathers_of
 from tests.levels.typed.doorbell import COUNTS_RINGS, RINGS, STORM, doorbell, judged
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for, text_of
-from tests.levels.typed.test_protocols import assert_is_real
-from tests.levels.typed.test_saved_tries import result_of
+from tests.levels.typed.saved_tries_helpers import result_of
 from tests.soak import soak
 
 pytestmark = pytest.mark.slow

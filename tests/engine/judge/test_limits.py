@@ -14,8 +14,8 @@ from levels.format.page.page import page_of
 from levels.typed.caveats import caveats
 from levels.typed.rulings import read, rule, tidied
 from tests.levels.typed.doorbell import RINGS, STORM, doorbell, doorbell_text, judged
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for, text_of
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.levels.typed.treaty import PAGE
 from tests.soak import soak
 from tui.view.typed.report import as_object, paragraphs

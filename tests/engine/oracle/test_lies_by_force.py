@@ -11,8 +11,8 @@ from engine.oracle.oral.knapsack import Condition
 from engine.oracle.oral.solver import fewest_lies
 from tests.engine.oracle.armies import army, seated, settings_of
 from tests.engine.oracle.force import MAX_WORDS, Behaviours
+from tests.engine.oracle.oral.count_before_start_helpers import path_by_path
 from tests.engine.oracle.oral.instance import OralInstance
-from tests.engine.oracle.oral.test_count_before_start import path_by_path
 from tests.engine.reference import slots
 from tests.soak import soak_except
 

@@ -23,7 +23,7 @@ from engine.oracle.theorems import pbft, reliable_broadcast
 from engine.protocols import machine
 from engine.protocols.pbft.machine import Pbft
 from tests.engine.oracle.armies import army, asked
-from tests.engine.protocols.test_pbft import army as replicas
+from tests.engine.protocols.pbft_helpers import army as replicas
 from tests.soak import soak
 
 CONDITIONS = ("agreement", "validity", "consistency")

@@ -10,8 +10,8 @@ from engine.simulator.compiled import compiled_attacker
 from levels.typed.rulings import read, rule, tidied
 from tests.engine.simulator.late_reply_bugs import BUGS, MISSED, RIGHT, level_of, text_of
 from tests.engine.simulator.simulated import weathers_of
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import larger_except
 
 pytestmark = pytest.mark.slow

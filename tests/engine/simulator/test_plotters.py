@@ -7,7 +7,7 @@ from engine.language.values import FrozenDict
 from engine.simulator.schedule import LONGER_STEPS
 from levels.explain.story import Story
 from levels.typed.rulings import rule, tidied
-from tests.engine.checker.live.test_protocols import assert_plays_as_told
+from tests.engine.checker.live.protocols_helpers import assert_plays_as_told
 from tests.engine.simulator.simulated import short_runs, weathers_of
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true

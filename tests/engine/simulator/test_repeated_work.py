@@ -9,7 +9,7 @@ from engine.checker.search.verdicts import gc_paused
 from engine.language.library import with_item
 from engine.language.run.cells import Cell
 from engine.language.values import FrozenDict, nesting, set_depth, size_of
-from tests.engine.language.run.test_sharing import machine_for
+from tests.engine.language.run.sharing_helpers import machine_for
 from tests.levels.typed.doorbell import judged
 
 KEYS = (*range(6), True, None, "nothing", "word", (), (1, None), (1, "a"), frozenset({1}))

@@ -22,11 +22,11 @@ from engine.checker.world.transitions import World
 from engine.language.parse.syntax import CodeError
 from engine.oracle.question import SearchLimits
 from engine.simulator.schedule import JOB_STEPS
-from tests.engine.checker.search.test_reductions import mutated, no_limit
+from tests.engine.checker.search.reductions_helpers import mutated, no_limit
 from tests.engine.simulator.simulated import attacked_by, random_run, short_runs, weathers_of, with_playbook
 from tests.levels.typed.doorbell import RINGS, doorbell, judged
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for, text_of
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak, soak_except, times_scale
 
 pytestmark = pytest.mark.slow

@@ -11,9 +11,9 @@ from levels.typed.rulings import rule, tidied
 from tests.engine.simulator import deep_bugs
 from tests.engine.simulator.simulated import weathers_of
 from tests.levels.typed.doorbell import COUNTS_RINGS, doorbell
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.sentences import assert_is_true
-from tests.levels.typed.test_protocols import assert_is_real
 from tui.view.typed.results import narrator_of
 
 pytestmark = pytest.mark.slow

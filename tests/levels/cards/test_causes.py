@@ -13,7 +13,7 @@ from levels.cards.edits import edits
 from levels.cards.explain.diagnosis import alters_run, explain, facts_of
 from levels.cards.tricks import possible_part
 from tests.levels.cards.examples import random_orders
-from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS
+from tests.levels.cards.whole_enemy_helpers import LEVELS, NIGHTS
 from tests.soak import soak_except
 from tui.view.cards.run import NightRun
 

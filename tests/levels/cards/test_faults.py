@@ -21,7 +21,7 @@ from levels.format.load import loads
 from levels.format.orders.faults import details_of
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import TEXTS
-from tests.levels.cards.test_whole_enemy import LEVELS, NIGHTS
+from tests.levels.cards.whole_enemy_helpers import LEVELS, NIGHTS
 from tests.released.data import DATA
 from tests.released.versions import released_level
 from tests.soak import soak, soak_except

@@ -11,7 +11,7 @@ from levels.course.pack import open_pack
 from levels.format.campaign import shipped
 from levels.game.level_game import NO_MOVE_HINT
 from tests.levels.cards.examples import SUPPER, TEXTS
-from tests.levels.lecture.hall.test_show import WITH_NIGHTS
+from tests.levels.lecture.hall.show_helpers import WITH_NIGHTS
 from tests.soak import soak_except
 from tui.cli.entry import run
 

@@ -1,14 +1,13 @@
 """Wrong orders as a friend code, and as the puzzle that it opens."""
 
 from dataclasses import replace
-from functools import cache
 
 import pytest
 
 from engine.language.setup import Handlers
 from levels.cards import orders_code
 from levels.cards.certify import problems_of
-from levels.cards.orders_code import code_of, puzzle_text
+from levels.cards.orders_code import code_of
 from levels.cards.puzzle import NoPuzzleError
 from levels.course.level_finder import LevelFinder
 from levels.format.campaign import shipped
@@ -22,16 +21,9 @@ from levels.game.fooled import open_sent
 from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
 from levels.store.transcript import Header
+from tests.levels.cards.puzzles_helpers import FIRST, LEVEL, NIGHTS, text_of
 
-LEVEL = shipped().level("paymaster")
-NIGHTS = nights_of(LEVEL)
 UNPROVEN = NIGHTS[2], NIGHTS[2].wrong["only the last number"]
-FIRST = NIGHTS[0], NIGHTS[0].opening(Handlers())
-
-
-@cache
-def text_of(night, orders):
-    return puzzle_text(code_of(LEVEL, night, orders))
 
 
 def attacked(text, *labels):

@@ -13,7 +13,7 @@ from engine.language.setup import HandlerId, Line
 from levels.format.io.toml_source import source_of
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import nights_in, random_orders
-from tests.levels.cards.test_verdicts import compared
+from tests.levels.cards.verdicts_helpers import compared
 from tests.released.versions import released_level
 from tests.soak import larger
 

@@ -33,7 +33,7 @@ from levels.store import verdict_cache
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.levels.cards.examples import nights, supper
-from tests.levels.lecture.hall.test_show import WITH_NIGHTS
+from tests.levels.lecture.hall.show_helpers import WITH_NIGHTS
 from tests.sessions import take_hint
 from tests.soak import soak_except
 from tui.plain import Ended, PlainGame

@@ -8,52 +8,19 @@ import pytest
 
 from levels.cards.text.file import read_text, text_of, writable
 from levels.cards.text.program import check, program_of
-from levels.cards.text.writing import file_text, save
-from levels.format.campaign import shipped
+from levels.cards.text.writing import save
 from levels.format.io.errors import LevelErrors
 from levels.format.load import level_in
 from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders, source
+from tests.levels.cards.text_helpers import BUILT_IN, CLIENT, OWN, level, saved
 from tests.soak import larger, soak
 
 pytestmark = pytest.mark.slow
 
-BUILT_IN = [id for id in shipped().ids if b"\n[[night]]" in shipped().source(id).read_bytes()]
-CLIENT = """\
-client, on start():
-    send(Clerk, PAY, number=1); start_timer()
-client, on timer():
-    if current in RIDERS:
-        send(Clerk, PAY, number=current)
-        start_timer()
-client, on DONE(number):
-    if number != current: stop()
-    if current in RIDERS: crossed += (current,); current += 1
-    if current in RIDERS: send(Clerk, PAY, number=current)
-"""
-OWN = f"""\
-night = 3
-{CLIENT}server, memory:
-    seen = set()  # the numbers that have been paid
-server, on PAY(number):
-    if number in seen:
-        pass
-    else:
-        paid += (number,)
-        seen |= {{number}}
-    send(sender, DONE, number=number)
-"""
-
-
-level = shipped().level
-
 
 def checked(text, id="paymaster", night=None):
     return check(level(id), text_of(text, "o.txt"), night)
-
-
-def saved(id, night, orders):
-    return file_text(level(id), night, orders, "o.txt")
 
 
 def mistake(text, id="paymaster"):

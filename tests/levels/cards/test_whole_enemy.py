@@ -12,27 +12,16 @@ from engine.checker.search import graph
 from engine.checker.search.random_runs import random_attack
 from engine.checker.search.verdicts import verdict
 from engine.checker.world.goals import JAM
-from engine.checker.world.trace import IDLE
 from engine.checker.world.transitions import World
 from engine.language.setup import FaultModel
 from engine.oracle.question import DEFAULT_LIMITS
-from levels.cards.explain.diagnosis import explain
-from levels.format.campaign import shipped
-from levels.format.orders.stages import nights_of
 from tests.levels.cards.examples import random_orders
 from tests.levels.cards.reference import Reference, TooLargeError
+from tests.levels.cards.whole_enemy_helpers import LEVELS, NIGHTS, assert_is_a_failing_run
 from tests.soak import larger, soak, soak_except
-from tests.tui.view.cards.card_boards import board_text
-from tui.view.cards.run import NightRun
 
 pytestmark = pytest.mark.slow
 
-LEVELS = [id for id in shipped().ids if shipped().level(id).has_nights]
-NIGHTS = {
-    f"{id_}-{night.number}": night
-    for id_ in (*LEVELS, *shipped().successors)
-    for night in nights_of(shipped().level(id_))
-}
 FIXTURES = ("urn-2", "open-sesame-2", "granary-5", "paymaster-3")
 """Small nights of retired levels, with seals, anonymous letters, leases and crashes."""
 PLAIN = [
@@ -46,20 +35,6 @@ MOST_STATES = 3_000
 """The plain search gives up after this many."""
 LARGE = {"north-or-south-2": "a conflict means that nobody marched"}
 """Its plain search needs more, so it has a test of its own, with this wrong design."""
-
-
-def assert_is_a_failing_run(night, attack):
-    """The attack is a run of the one transition relation in a new world, and it can be shown."""
-    world = World(attack.world.setup, attack.world.handlers)
-    state = world.initial()
-    for move in attack.moves:
-        state = world.apply(state, [each.label for each in world.choice(state).options].index(move.label))
-    assert world.variables(state) == attack.world.variables(attack.states[-1])
-    assert (
-        world.violation(state) or world.unmet(state) or attack.ending == "loop" or attack.failure.goal == IDLE
-    )
-    assert explain(night, attack).consequence
-    assert "left out" not in board_text(NightRun(night, attack))
 
 
 def compared(night, setup, orders, most_states=MOST_STATES):

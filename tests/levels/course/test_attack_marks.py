@@ -24,15 +24,15 @@ from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.game.best_scores import best_scores
 from levels.game.move_rules import Refused
-from levels.game.moves import Write
 from levels.game.opening import open_session, replay
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.typed import rulings
 from levels.typed.attack.progress import AttackProgress, AttackReplay, attack_text, position_after
+from tests.levels.course.attack_marks_helpers import HINT, LONG, write
+from tests.levels.course.night_marks_helpers import Course
 from tests.levels.course.samples import ACCEPT_SOLUTIONS
-from tests.levels.course.test_night_marks import Course
-from tests.small_pages import ATTACK_PAGE, LONGER_ATTACK, RIGHT, SHORTEST_ATTACK, STARTER, STARTS_ONCE, WASTEFUL
+from tests.small_pages import ATTACK_PAGE, RIGHT, SHORTEST_ATTACK, STARTER, STARTS_ONCE, WASTEFUL
 from tests.soak import soak
 from tui.cli.entry import run
 
@@ -40,7 +40,6 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
 LAMP = tomllib.loads(ATTACK_PAGE)
 BEGUN, SHORT = "[attack]\nlose Anna Bruno LIGHT", f"[attack]\n{SHORTEST_ATTACK}"
-LONG, HINT = f"[attack]\n{LONGER_ATTACK}", "[attack, hinted]\n"
 FIX, OTHER_FIX, HALF_FIX = RIGHT, WASTEFUL, STARTS_ONCE
 
 
@@ -48,14 +47,6 @@ def page_text(**more):
     attack = {**LAMP["attack"], "broken": "Spoiler.", **more}
     hints = [*LAMP["hint"], {"text": "Repeat LIGHT until Bruno answers DONE.", "outline": True}]
     return toml_text({**LAMP, "id": "broken", "attack": attack, "hint": hints})
-
-
-def write(session, *texts):
-    for text in texts:
-        session.play(Write(text))
-        if not text.startswith("[attack"):
-            session.dispatch()
-    return session
 
 
 @pytest.fixture

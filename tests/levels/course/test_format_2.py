@@ -18,9 +18,9 @@ from levels.game.level_game import NO_MOVE_HINT
 from levels.game.move_rules import Refused
 from levels.game.opening import open_session, resume
 from levels.generals.tasks.cases import Cases, CasesState
-from levels.stage.solution import batch_along
 from levels.store.home import Home
 from levels.store.transcript import read_transcripts
+from tests.levels.course.format_2_helpers import win_stages
 from tests.soak import soak_except
 from tui.cli.entry import run
 
@@ -51,23 +51,6 @@ def attempt(level, file="out/ada.assignment", folder="home", student=""):
     home, homework = Home(folder), open_homework(file)
     select_homework(home, homework)
     return open_session(homework.level(level), home=home, student=student)
-
-
-def win_stages(game, count=99):
-    while game.status in ("playing", "between") and len(game.spent_by_stage) < count:
-        if game.status == "between":
-            game.play(moves.NextStage())
-        if isinstance(game.playing.model, Cases):
-            labels = game.playing.model.reference_answers(None, 0, game.run)
-        elif (solution := game.solution_of(game.stage)).run is None:
-            game.play(moves.Claim())
-            continue
-        else:
-            labels = dict(enumerate(batch_along(game.playing, game.run, solution.run)))
-        for place, label in labels.items():
-            game.play(moves.Draft(place, label))
-        game.play(moves.Dispatch())
-    return game
 
 
 def graded(capsys, file="out/ada.assignment", *, export=True, levels="week", course=COURSE):

@@ -6,8 +6,9 @@ import pytest
 
 from levels.certification.certificate import Limits
 from levels.course.guessers import FAILURES, SLOW_FAILURES, guessed, guessers
+from tests.levels.course.honest_marks_helpers import desk as desk
+from tests.levels.course.honest_marks_helpers import graded, opened, week
 from tests.levels.course.plain_guesser import PlainGuesser
-from tests.levels.course.test_honest_marks import desk, graded, opened, week  # noqa: F401
 from tests.paths import BOTH_PATHS
 from tests.soak import soak_except
 

@@ -10,48 +10,15 @@ import pytest
 
 from levels.certification.certificate import Limits
 from levels.course.guessers import guessed
-from levels.course.homework import select_homework
 from levels.course.instructions import Access, course_instructions
-from levels.course.pack import open_pack
 from levels.game import moves
 from levels.game.move_rules import Refused
-from levels.game.opening import open_session
-from levels.store.home import Home
 from tests.levels.course.grading.plays import win
+from tests.levels.course.honest_marks_helpers import desk as desk
+from tests.levels.course.honest_marks_helpers import graded, opened, printed, week
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.fixture(autouse=True)
-def desk(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
-
-
-def week(*ids, points="solved = 4\nper_star = 2", format=8):
-    Path("week").mkdir()
-    head = f'format = {format}\nid = "week"\ntitle = "Week"\norder = {list(ids)}\n[points]\n{points}\n'
-    Path("week/pack.toml").write_text(head, encoding="utf-8")
-    return open_pack("week")
-
-
-def opened(pack, id):
-    home = Home(Path("home"))
-    home.student = "ada"
-    select_homework(home, pack)
-    return open_session(pack.level(id), student="ada", home=home)
-
-
-def printed(capsys, *arguments):
-    capsys.readouterr()
-    run(list(arguments))
-    return capsys.readouterr().out
-
-
-def graded(capsys):
-    run(["export", "week", "--student", "ada", "-o", "ada.jsonl"])
-    return json.loads(printed(capsys, "grade", "ada.jsonl", "--levels", "week", "--json").splitlines()[0])
 
 
 def guess(game, random, count):

@@ -1,6 +1,5 @@
 """Packs of format 3: each night earns its own points, and a pack can choose and weight the nights."""
 
-import json
 import re
 import zipfile
 
@@ -8,9 +7,7 @@ import pytest
 
 from levels.cards.edits import edits
 from levels.cards.task import RUN
-from levels.course.assignment import assignment_of
 from levels.course.assignment_folder import AssignmentFolder
-from levels.course.export import write_submission
 from levels.course.grading.graded import Attempt, Graded
 from levels.course.grading.homework import homework_of
 from levels.course.grading.marking.marks import Marks
@@ -24,51 +21,15 @@ from levels.format.load import loads
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.game import moves
-from levels.game.opening import open_session
 from levels.game.stars import NightWin
-from levels.store.home import Home
 from levels.typed.hints import hints_to_take
-from tests.levels.cards.test_puzzles import FIRST, text_of
-from tests.levels.game.test_short_orders import make, write_solution
+from tests.levels.cards.puzzles_helpers import FIRST, text_of
+from tests.levels.course.night_marks_helpers import TWO_NIGHTS, Course
+from tests.levels.game.short_orders_helpers import make, write_solution
 from tests.levels.stages import win
 from tests.soak import soak
-from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
-
-TWO_NIGHTS = "[nights.paymaster]\nfirst = 2\nlast = 3\nweights = [1, 3]"
-
-
-class Course:
-    def __init__(self, folder, capsys):
-        self.folder, self.capsys, self.week = folder, capsys, folder / "week"
-        self.week.mkdir()
-
-    def set(self, more=TWO_NIGHTS, format=3, level="paymaster"):
-        head = f'format = {format}\nid = "week"\ntitle = "Week"\norder = ["{level}"]\n'
-        (self.week / "pack.toml").write_text(f"{head}{more}\n[points]\nsolved = 4\nper_star = 2", "utf-8")
-        return open_pack(self.week)
-
-    def hand_out(self, *args, **kwargs):
-        self.file = self.folder / "ada.assignment"
-        self.file.write_bytes(assignment_of(self.set(*args, **kwargs), b"key", "ada"))
-        self.pack = open_pack(self.file)
-
-    def start(self, home="home"):
-        self.home = Home(self.folder / home)
-        select_homework(self.home, self.pack)
-        return open_session(self.pack.levels[0], home=self.home)
-
-    def export(self, name="ada.jsonl"):
-        """As a later run of the game does it, from the cached summaries."""
-        self.home.progress()
-        select_homework(home := Home(self.home.path), self.pack)
-        return write_submission(self.pack, home, str(self.folder / name))
-
-    def grade(self, *more, levels=None):
-        self.capsys.readouterr()
-        run(["grade", str(self.export().file), *map(str, more), "--levels", str(levels or self.week), "--json"])
-        return json.loads(self.capsys.readouterr().out.splitlines()[0])
 
 
 @pytest.fixture

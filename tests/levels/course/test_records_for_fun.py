@@ -14,7 +14,7 @@ from levels.typed.proofs import WIN_EARNS_ALL
 from tests.levels.typed.doorbell import RINGS, doorbell_text
 from tests.levels.typed.enemies import enemies as enemies
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import screen_text
 from tui.cli.entry import run
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("enemies")]

@@ -8,7 +8,7 @@ import pytest
 from engine.checker.search.verdict_data import from_data, to_data
 from levels.explain.why.questions import Value
 from levels.typed.rulings import rule, tidied
-from tests.levels.explain.test_truth import checked, text_of
+from tests.levels.explain.truth_helpers import checked, text_of
 from tests.levels.typed import samples
 from tui.view.typed.report import report
 from tui.view.typed.results import narrator_of

@@ -19,8 +19,8 @@ from levels.game.position import Position, Step
 from levels.game.session import Session
 from levels.stage.turns import Stopped, Turns
 from levels.war_room import Sandbox, Setting, example
+from tests.levels.cast_oracle_helpers import BESIDE
 from tests.levels.samples import TWO_ROUNDS
-from tests.levels.test_cast_oracle import BESIDE
 from tui.view.game_board import board_of
 
 RECORDS = {

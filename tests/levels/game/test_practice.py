@@ -17,6 +17,7 @@ from levels.game.replays import open_replay
 from levels.generals.tasks.cases import Cases
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
+from tests.levels.game.practice_helpers import LEVEL, SERIES, answer
 from tests.levels.stages import at_stage, win
 from tests.sessions import previewed, take_hint
 from tests.soak import soak_except
@@ -24,25 +25,6 @@ from tui.cli.entry import run
 from tui.plain import Ended, PlainGame
 from tui.view.game_board import board_of
 from tui.view.results.ending import ending
-
-LEVEL = "the-fourth-general"
-SERIES = [
-    f"{level.id} {number}"
-    for level in map(shipped().level, shipped().ids)
-    for number, stage in enumerate(level.stages, 1)
-    if (stage.task and stage.task.kind == "cases")
-    or (stage.claim and not stage.claim.shown and stage.goal.expect == "impossible")
-]
-
-
-def answer(game, right=True):
-    task, now = game.turns.model, game.run.now
-    case = task.case(now)
-    marks = (frozenset([at]) for at in range(len(case.targets)))
-    given = case.answer if right else next(each for each in marks if case.objection(each))
-    for place, label in task.labels(now, given).items():
-        game.set(place, label)
-    game.dispatch()
 
 
 def one_right(game):

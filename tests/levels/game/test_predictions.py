@@ -6,31 +6,16 @@ from typing import Any
 import pytest
 
 from levels.certification.reference_play import follow
-from levels.format.io.toml_text import toml_text
-from levels.format.level import Level
-from levels.format.load import LevelErrors, loads
+from levels.format.load import LevelErrors
 from levels.game import moves
 from levels.game.move_rules import Refused
 from levels.game.opening import open_session, replay
 from levels.store.home import Home
 from levels.store.transcript import read_transcripts
-from tests.earlier_levels import earlier_level
+from tests.levels.game.predictions_helpers import level_of
 from tui.view.game_board import board_of
 from tui.view.hall.show import Show
 from tui.view.reports.certification import certify
-
-ASKED = {"after": "first-change", "question": "Will it rain?", "options": ["yes", "never"], "answer": "never"}
-
-
-def text_of(id: str, free: Any = True, **asked: Any) -> str:
-    """An earlier level with a prediction instead of its bet."""
-    data = {key: value for key, value in earlier_level(id).data.items() if key != "bet"}
-    text = {"before": "It is dusk.", "won": "Well done."}
-    return toml_text({**data, "text": text, "score": {"free": free}, "predict": [ASKED | asked]})
-
-
-def level_of(id: str = "last-word", free: Any = True, **asked: Any) -> Level:
-    return loads(text_of(id, free, **asked))
 
 
 @pytest.mark.parametrize(("after", "move"), [("first-change", "set"), ("first-try", "dispatch"), (1, "next")])

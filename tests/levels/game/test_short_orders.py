@@ -6,7 +6,6 @@ import zipfile
 import pytest
 
 from engine.model.machine import LEVEL_RULES
-from levels.cards.edits import edit_towards, edits
 from levels.cards.task import RUN
 from levels.certification.reference_play import _stage
 from levels.course.assignment import assignment_of
@@ -20,6 +19,7 @@ from levels.game.opening import open_session, replay, resume
 from levels.game.session import LevelSession
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
+from tests.levels.game.short_orders_helpers import make, write_long_orders
 from tests.levels.stages import win
 from tests.sessions import take_hint
 from tests.soak import soak
@@ -28,31 +28,6 @@ from tui.cli.entry import run
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 LEVEL = shipped().level("urn")
-
-
-def make(session, label):
-    session.set(0, label)
-    session.dispatch()
-
-
-def write_solution(session):
-    night = session.playing.model.night
-    while session.run.now.phase != "writing":
-        make(session, RUN)
-    while edit := edit_towards(night, session.run.now.orders, night.solution):
-        make(session, edit.label)
-
-
-def write_long_orders(session):
-    """The solution, with its last line written twice."""
-    write_solution(session)
-    night = session.playing.model.night
-    block = night.open[-1]
-    lines = night.solution[block]
-    make(
-        session,
-        next(e for e in edits(night, night.solution) if e == ("add", block, len(lines), lines[-1])).label,
-    )
 
 
 def win_with_a_long_first_night(session):

@@ -10,25 +10,16 @@ import pytest
 
 import levels.format.io.files
 from levels.store.home import Home
-from levels.store.recorder import Busy, Recorder
-from levels.store.transcript import Header, TranscriptError
+from levels.store.recorder import Busy
+from levels.store.transcript import TranscriptError
+from tests.levels.store.home_helpers import DIGEST, GO, WON, play
 
-DIGEST = "0" * 64
-GO = {"move": "dispatch"}
-WON = {"move": "end", "won": True, "stars": 2}
 LOST = {"move": "end", "won": False, "stars": 0}
 
 
 @pytest.fixture
 def home(tmp_path: Path) -> Home:
     return Home(tmp_path / "home")
-
-
-def play(home: Home, level: str, *moves: dict[str, Any]) -> Recorder:
-    recorder = home.begin(Header(level, DIGEST))
-    for move in moves:
-        recorder.write(move)
-    return recorder
 
 
 def again(home: Home) -> Home:

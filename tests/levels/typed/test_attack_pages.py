@@ -27,9 +27,9 @@ from levels.typed.attack.words import defeat
 from levels.typed.rulings import read, rule, tidied, without_comments
 from tests.levels.typed.asking import assert_tells
 from tests.levels.typed.attacks import attack_level
+from tests.levels.typed.commands_helpers import play as play
 from tests.levels.typed.ids import ATTACKS
 from tests.levels.typed.sentences import assert_is_true
-from tests.levels.typed.test_commands import play  # noqa: F401
 from tests.quick_wins import quick_wins
 from tests.soak import soak_except
 from tui.view.typed.results import narrator_of
@@ -158,7 +158,7 @@ def test_random_players_rarely_win_a_shipped_attack():
 
 @quick_wins()
 @pytest.mark.usefixtures("retired_levels_start")
-def test_plain_mode_plays_the_attack_and_then_the_fix(play, tmp_path, monkeypatch):  # noqa: F811
+def test_plain_mode_plays_the_attack_and_then_the_fix(play, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("STRATEGIKON_HOME", "home")
     own = page("two-signatures")

@@ -12,7 +12,7 @@ from levels.typed.certify import _cheat_problems, summary
 from levels.typed.cheats import calm_runs, cheats
 from levels.typed.rulings import mistake_in, read, rule, tidied
 from tests.docs.pages import blocks, text
-from tests.engine.checker.world.test_fault_models import CALM, HEAD, LOCK, QUEUE, TWO
+from tests.engine.checker.world.fault_models_helpers import CALM, HEAD, LOCK, QUEUE, TWO
 from tui.cli.entry import run
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]

@@ -7,7 +7,6 @@ import re
 import shlex
 import sys
 import zipfile
-from io import StringIO
 from pathlib import Path
 
 import pytest
@@ -16,6 +15,7 @@ from levels.course.pack import open_pack
 from levels.format.page.page import page_of
 from levels.store.home import Home
 from tests.levels.course.samples import ACCEPT_SOLUTIONS
+from tests.levels.typed.commands_helpers import play as play
 from tests.levels.typed.treaty import ALL_TO_ALL, DIVIDES_BY_ZERO, NO_DISK, STARTER, TWO_PHASE
 from tests.quick_wins import quick_wins
 from tests.soak import soak
@@ -31,17 +31,6 @@ def _in_empty_folder(tmp_path, monkeypatch):
     texts = {"shout": ALL_TO_ALL, "two": TWO_PHASE, "no-disk": NO_DISK, "zero": DIVIDES_BY_ZERO, "typo": "cty:"}
     for name, text in texts.items():
         Path(f"{name}.txt").write_text(text)
-
-
-@pytest.fixture
-def play(monkeypatch, capsys):
-    def typing(level, *lines):
-        capsys.readouterr()
-        monkeypatch.setattr("sys.stdin", StringIO("\n".join([*lines, "quit", ""])))
-        run(["play", level, "--plain"])
-        return " ".join(capsys.readouterr().out.split())
-
-    return typing
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from levels.typed.attack.dare import DARE_NIGHT, MAX_BYTES, dare_code, dare_file
 from levels.typed.certify import problems_of
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed.dares import checked_target, wrong_protocols
-from tests.released.test_page_codes import LEVEL, STARTER, with_noise
+from tests.released.page_codes_helpers import LEVEL, STARTER, with_noise
 from tests.soak import soak, times_scale
 from tui.cli.entry import run
 

@@ -13,12 +13,12 @@ from levels.typed.attack.rematch import rematch, what_changed
 from levels.typed.last_edit import compared, last_edit
 from levels.typed.live import same_attack
 from levels.typed.rulings import Ruling, read, rule, tidied
-from tests.engine.checker.live.test_protocols import RAFT, program, stored_story
+from tests.engine.checker.live.protocols_helpers import RAFT, program, stored_story
 from tests.levels.typed import samples, treaty
+from tests.levels.typed.commands_helpers import play as play
 from tests.levels.typed.ids import ATTACKS
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.service.samples import text_of
-from tests.levels.typed.test_commands import play  # noqa: F401
 
 pytestmark = pytest.mark.slow
 
@@ -134,7 +134,7 @@ def test_a_first_fix_is_an_edit_of_the_starter_and_the_same_text_is_none():
     assert (last_edit(None, ruling), last_edit(ruling, ruling)) == (({1}, "", ""), None)
 
 
-def test_plain_mode_tells_the_change_even_after_a_typo(play, tmp_path, monkeypatch):  # noqa: F811
+def test_plain_mode_tells_the_change_even_after_a_typo(play, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path))
     for name, text in {"old": treaty.STARTER, "typo": "city, on", "new": treaty.NO_DISK}.items():

@@ -13,8 +13,8 @@ from levels.format.campaign import shipped
 from levels.typed.certify import summary
 from levels.typed.hints import hint_title, hints_to_take
 from levels.typed.rulings import rule, tidied
+from tests.levels.typed.par_helpers import stars_if_won
 from tests.levels.typed.samples import page_for
-from tests.levels.typed.test_par import stars_if_won
 from tests.soak import larger_except, soak_except
 
 pytestmark = pytest.mark.slow

@@ -6,10 +6,9 @@ from levels.format.campaign import shipped
 from levels.format.io.errors import LevelErrors
 from levels.format.load import loads
 from levels.format.page.page import page_of
-from levels.game.stars import Score, stars
 from levels.typed.briefing import sections
-from levels.typed.rulings import Ruling, read, rule, tidied, with_cost
-from levels.typed.task import BlankPage, PageState
+from levels.typed.rulings import rule, tidied
+from tests.levels.typed.par_helpers import stars_if_won
 from tests.levels.typed.samples import page_for, text_of
 from tests.levels.typed.senate import samples as senate
 from tests.levels.typed.service import samples as chronicle
@@ -30,14 +29,6 @@ TEXTBOOK = (
     "treaty-right-lecture",
     "treaty-right-three-phase",
 )
-
-
-def stars_if_won(page, text):
-    """The stars for this protocol alone, without an attack on it."""
-    program = read(page, tidied(text))
-    won = PageState(text, winners=(with_cost(Ruling(page, text, program), program),))
-    score = Score((0,), standing=BlankPage(page).standing(won))
-    return sum(each.earned for each in stars(shipped().level(page.file.id), score))
 
 
 @pytest.mark.parametrize("name", soak_except(TEXTBOOK, "treaty-right-three-phase"))

@@ -11,7 +11,8 @@ from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from levels.explain.story import Story
 from levels.typed.certify import summary
 from levels.typed.rulings import rule, tidied
-from tests.engine.checker.live.test_protocols import assert_plays_as_told
+from tests.engine.checker.live.protocols_helpers import assert_plays_as_told
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import NAMES, page_for, text_of
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.treaty import COUNTS_COPIES, PAGE
@@ -38,16 +39,6 @@ SMALL = [
     for name in NAMES
     if re.match("first-page|treaty|same-page", name) and name not in (*ONLY_TESTED, *ONLY_SIMULATED)
 ]
-
-
-def assert_is_real(attack):
-    """Each move is one that the transition relation allows, and the goal fails where the run ends."""
-    world, state = attack.world, attack.world.initial()
-    for move, expected in zip(attack.moves, attack.states[1:], strict=True):
-        state = world.apply(state, world.moves(state).index(move))
-        assert state == expected
-    assert attack.failure
-    assert attack.failure == (world.violation(state) or world.unmet(state))
 
 
 @pytest.mark.parametrize("name", soak_except(NAMES, *QUICK))

@@ -15,8 +15,9 @@ from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.typed import rulings
 from levels.typed.rulings import rule, tidied
-from levels.typed.saved_tries import SavedTry, saved_ruling, saved_tries, text_with_result
+from levels.typed.saved_tries import SavedTry, saved_ruling, saved_tries
 from tests.levels.typed.samples import NAMES, page_for, text_of
+from tests.levels.typed.saved_tries_helpers import result_of
 from tests.levels.typed.treaty import ALL_TO_ALL, COUNTS_COPIES, LEVEL, PAGE
 
 
@@ -27,10 +28,6 @@ def played(folder, text):
     session.play(Dispatch())
     home._release(file := next(iter(home.plays())))
     return file, session.run.now
-
-
-def result_of(ruling):
-    return text_with_result(ruling).rpartition("# saved result: ")[2]
 
 
 def test_resuming_and_exporting_replay_the_saved_run_without_a_search(tmp_path, monkeypatch):

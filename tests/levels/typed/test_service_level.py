@@ -25,7 +25,7 @@ from levels.typed.certify import problems_of
 from levels.typed.odd_deeds import goal_errors
 from levels.typed.rulings import mistake_in, name_for, read, rule, scores_if_won, tidied
 from levels.typed.saved_tries import SavedTry, saved_ruling, text_with_result
-from tests.levels.course.grading.test_searches import forks
+from tests.levels.course.grading.searches_helpers import forks
 from tests.levels.typed.samples import page_for
 from tui.cli.entry import run
 

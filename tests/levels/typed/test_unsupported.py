@@ -6,7 +6,7 @@ from levels.typed.rulings import rule, tidied
 from levels.typed.unsupported import unsupported_in
 from tests.levels.typed import treaty
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import run
+from tests.tui.app.screens.typed.blank_page_helpers import run
 from tui.cli import entry
 
 pytestmark = pytest.mark.slow

@@ -16,22 +16,13 @@ from levels.store.transcript import read_transcript
 from levels.war_room import InvalidSetting, Sandbox, cluster, open_war_room, ready_made, resume_war_room
 from levels.war_room.cluster import is_waiting, moment_of
 from levels.war_room.opening import watch_war_room
+from tests.levels.war_room.cluster_helpers import now, wait
 from tests.soak import soak
 from tui.view.game_board import board_of
 
 RAFT = ready_made.situation("raft-cluster").setting
 LIVE = [id for id in ready_made.IDS if ready_made.situation(id).setting.clock is not None]
 NAMES = ("S1", "S2", "S10", "Old camp")
-
-
-def now(session):
-    return moment_of(session.step.position)
-
-
-def wait(session, time, piece=1_000):
-    end = now(session).time + time
-    while now(session).time < end and not is_waiting(session.step.position):
-        session.play(moves.RunTo(min(end, now(session).time + piece)))
 
 
 def random_move(session, random):

@@ -8,24 +8,8 @@ import pytest
 
 from levels.format.load import load
 from levels.war_room import NotALevel, Setting, goals, save_as_level
+from tests.levels.war_room.saving_helpers import CHAIN, FLOOD, OM
 from tui.cli.commands.check import check_paths
-
-OM: dict[str, Any] = {
-    "protocol": "oral-messages",
-    "generals": 4,
-    "depth": 1,
-    "order": "attack",
-    "traitors": [3],
-}
-CHAIN: dict[str, Any] = {"protocol": "acknowledgements", "depth": 3, "order": "attack"}
-FLOOD: dict[str, Any] = {
-    "protocol": "flood-set",
-    "generals": 3,
-    "faults": 1,
-    "rounds": 1,
-    "inputs": ["retreat", "attack", "attack"],
-    "crashes": 1,
-}
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ from engine.protocols import PROTOCOLS
 from levels.game.moves import AskVerdict
 from levels.war_room import Sandbox, example
 from levels.war_room.examples import EXAMPLES_FOLDER
-from tests.levels.test_solve_protocols import solved
+from tests.levels.solve_protocols_helpers import solved
 
 VERDICTS = [
     ("acknowledgements", "agreement", "winnable"),

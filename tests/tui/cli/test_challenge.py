@@ -7,7 +7,6 @@ import shutil
 import signal
 import subprocess
 import sys
-from collections.abc import Callable
 from pathlib import Path
 
 import pytest
@@ -17,34 +16,13 @@ from engine.challenge.search import CancelledError
 from levels.lab import runner
 from tests.docs.pages import blocks, text
 from tests.soak import soak, soak_except
-from tui.cli.entry import run
+from tests.tui.cli.challenge_helpers import FIX, FORGETFUL, OM1, SAY, Cli, deciding, save
+from tests.tui.cli.challenge_helpers import cli as cli
 
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[3]
 PAGE = "docs/reference/challenges.md"
-Cli = Callable[..., tuple[int, str, str]]
-
-
-FORGETFUL, FIX = blocks("docs/protocols.md", "python")
-SAY = FORGETFUL.partition("def decide")[0]
-OM1 = SAY + FIX
-
-
-@pytest.fixture
-def cli(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> Cli:
-    monkeypatch.chdir(tmp_path)
-    return lambda *arguments: (run(["challenge", *arguments]), *capsys.readouterr())
-
-
-def save(source: str, name: str = "my_general.py", encoding: str = "utf-8") -> str:
-    Path(name).write_bytes(source.encode(encoding))
-    return name
-
-
-def deciding(statement: str) -> str:
-    """Save a general with `statement` on line 6."""
-    return save(f"{SAY}def decide(me, order, heard, seen=[]):\n    {statement}\n")
 
 
 @pytest.mark.parametrize("language", ["python", "js"])

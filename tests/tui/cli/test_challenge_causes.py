@@ -13,7 +13,7 @@ from levels.lab import host, runner
 from levels.lab.report import answer_hint, line_hint
 from levels.lab.startup import error_line, error_place, exit_text
 from tests.soak import soak
-from tests.tui.cli.test_challenge import FIX, FORGETFUL, OM1, SAY, Cli, cli, deciding, save
+from tests.tui.cli.challenge_helpers import FIX, FORGETFUL, OM1, SAY, Cli, cli, deciding, save
 
 __all__ = ["cli"]
 

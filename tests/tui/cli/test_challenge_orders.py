@@ -13,8 +13,8 @@ from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
 from levels.store.home import Home
 from tests.levels.cards.examples import TEXTS
-from tests.levels.cards.test_text import OWN, level, saved
-from tests.tui.test_challenge_watch import finished, save
+from tests.levels.cards.text_helpers import OWN, level, saved
+from tests.tui.challenge_watch_helpers import finished, save
 from tui.app.modes.challenge import ChallengeApp
 from tui.app.modes.orders_watcher import OrdersWatcher
 from tui.cli.entry import run

@@ -10,25 +10,13 @@ from levels.course.assignment import without_solution
 from levels.course.pack import open_pack
 from levels.format import campaign, placeholders
 from levels.format.io.toml_text import toml_text
+from tests.tui.cli.check_and_pack_helpers import LEVEL
 from tui.cli.commands import check
 from tui.cli.entry import run
 
 pytestmark = pytest.mark.usefixtures("few_random_plays")
 
 HEAD = 'format = 1\nid = "lab"\ntitle = "Lab"\n'
-LEVEL = """\
-format = 1
-id = "gate"
-title = "The gate"
-source = "Gray 1978"
-idea = "The last message is never confirmed."
-theorem = "Two generals"
-scenario = { protocol = "acknowledgements", depth = 2, order = "attack", captures = 1 }
-player = { role = "city" }
-goal = { break = "agreement", measure = "captures", par = 1 }
-reference = { capture = [2] }
-text = { before = "Capture a letter.", won = "One army marches alone." }
-"""
 WRONG_PAR = LEVEL.replace("par = 1", "par = 2")
 SCENARIO = '[scenario]\nprotocol = "acknowledgements"\ndepth = 2\norder = "attack"\n'
 RENAME = "draft.toml is not named after its id, “gate”: rename it to gate.toml"

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from levels.certification import reference_play
-from tests.levels.test_commands import said
-from tests.tui.cli.test_check_and_pack import LEVEL
+from tests.levels.commands_helpers import said
+from tests.tui.cli.check_and_pack_helpers import LEVEL
 from tui.cli.commands.check import check_paths
 
 pytestmark = pytest.mark.usefixtures("few_random_plays")

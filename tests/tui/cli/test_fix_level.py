@@ -7,7 +7,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.format.load import load
-from tests.levels.test_commands import said
+from tests.levels.commands_helpers import said
 from tests.soak import soak
 from tui.cli.commands.check import check_paths
 from tui.cli.entry import run

@@ -16,12 +16,10 @@ from levels.course.pack import open_pack
 from levels.format import campaign
 from tests.levels.cards.examples import SUPPER
 from tests.levels.course.grading.plays import play
-from tests.tui.cli import test_grade_platforms
-from tests.tui.cli.test_grade_decisions import FILE, HEADER, SHARED, column
-from tests.tui.cli.test_grade_platforms import won
+from tests.tui.cli.grade_decisions_helpers import FILE, HEADER, SHARED, column
+from tests.tui.cli.grade_platforms_helpers import grade as grade
+from tests.tui.cli.grade_platforms_helpers import won
 from tui.cli.entry import run
-
-grade = test_grade_platforms.grade
 
 TENTS = campaign.shipped().source("seven-tents").read_bytes().decode()
 FIRST_STAGE = "[[stage]]" + TENTS.split("[[stage]]")[1]

@@ -1,50 +1,18 @@
 """`strategikon grade` with a decisions file, a late penalty and feedback."""
 
-import csv
 import json
 import zipfile
 from pathlib import Path
 
 import pytest
 
-from tests.tui.cli import test_grade_platforms
-from tests.tui.cli.test_grade_platforms import MOODLE, PACK, ROSTER, ZOE, won
+from tests.tui.cli.grade_decisions_helpers import FILE, HEADER, SHARED, column, copied, fill_in
+from tests.tui.cli.grade_decisions_helpers import decide as decide
+from tests.tui.cli.grade_platforms_helpers import MOODLE, ROSTER, ZOE, won
+from tests.tui.cli.grade_platforms_helpers import grade as grade
+from tui.cli.entry import run
 
 pytestmark = pytest.mark.slow
-
-grade = test_grade_platforms.grade
-
-FILE = Path("decisions.csv")
-HEADER = "student,decision,value,comment\n"
-SHARED = "7" * 32
-
-
-@pytest.fixture
-def decide(grade):
-    """Like `grade`, with a deadline, the decisions file and a penalty of 0.3 points a day."""
-    Path("lab/pack.toml").write_text(PACK + "due = 2027-01-15T12:00:00+01:00\n", encoding="utf-8")
-
-    def command(files, style="moodle", *options, **inputs):
-        return grade(files, style, "--decisions", str(FILE), "--late-penalty", "10%", *options, **inputs)
-
-    return command
-
-
-def copied():
-    return dict.fromkeys(["tom.jsonl", "kim.jsonl"], won("tom", play=SHARED))
-
-
-def fill_in(**decisions):
-    text = FILE.read_text("utf-8")
-    for student, decision in decisions.items():
-        text = text.replace(f"\n{student},,,", f"\n{student},{decision},,private")
-    FILE.write_text(text, encoding="utf-8")
-
-
-def column(name):
-    return [
-        row[name] for row in csv.DictReader(Path("out").read_text("utf-8-sig").splitlines()) if row["level"]
-    ]
 
 
 def test_a_suspicion_withholds_the_mark_without_a_decisions_file(grade):
@@ -69,7 +37,7 @@ def test_every_output_agrees(decide, capsys, decision, kim):
     records = map(json.loads, Path("out").read_text("utf-8").splitlines())
     assert [each["total"] for each in records] == [float(each) if each else None for each in totals]
     options = f"grade in.zip --levels lab --roster roster --decisions {FILE} --late-penalty 0,3"
-    assert test_grade_platforms.run(options.split()) == code
+    assert run(options.split()) == code
     table = capsys.readouterr().out
     with zipfile.ZipFile("fb/moodle-feedback.zip") as archive:
         zipped = {int(name.split("_")[1]): archive.read(name).decode() for name in archive.namelist()}
@@ -281,7 +249,7 @@ def test_a_wrong_option_changes_no_file(decide, capsys, options, message):
     decide({"tom.jsonl": won("tom")}, "csv", unzip=True)
     Path("tom.txt").write_text("private notes", encoding="utf-8")
     before = files()
-    assert test_grade_platforms.run(f"grade in --levels lab {options}".split()) == 2
+    assert run(f"grade in --levels lab {options}".split()) == 2
     assert message in capsys.readouterr().err
     assert files() == before
 
@@ -290,7 +258,7 @@ def test_a_wrong_option_changes_no_file(decide, capsys, options, message):
 def test_an_earlier_output_is_replaced(decide, options):
     decide({"tom.jsonl": won("tom")})
     for _ in range(2):
-        assert test_grade_platforms.run(f"grade in.zip --levels lab {options} out".split()) == 0
+        assert run(f"grade in.zip --levels lab {options} out".split()) == 0
 
 
 @pytest.mark.parametrize(("decision", "code"), [("", 1), ("confirmed", 1), ("accepted", 0)])

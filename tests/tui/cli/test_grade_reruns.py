@@ -7,12 +7,11 @@ from pathlib import Path
 import pytest
 
 from levels.store.backup import save_backup
-from tests.tui.cli import test_grade_decisions, test_grade_platforms
-from tests.tui.cli.test_grade_decisions import FILE, HEADER, SHARED, column, copied, fill_in
-from tests.tui.cli.test_grade_platforms import MOODLE, PACK, ROSTER, ZOE, won
+from tests.tui.cli.grade_decisions_helpers import FILE, HEADER, SHARED, column, copied, fill_in
+from tests.tui.cli.grade_decisions_helpers import decide as decide
+from tests.tui.cli.grade_platforms_helpers import MOODLE, PACK, ROSTER, ZOE, won
+from tests.tui.cli.grade_platforms_helpers import grade as grade
 from tui.cli.entry import run
-
-grade, decide = test_grade_platforms.grade, test_grade_decisions.decide
 
 HELPED = won(way="helped", began="2027-01-17T10:00:00Z")
 NEWER = won(began="2027-01-20T10:00:00Z")

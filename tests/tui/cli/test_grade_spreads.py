@@ -14,13 +14,12 @@ from levels.game.session import LevelSession
 from tests.levels.cards.examples import SUPPER
 from tests.levels.course.grading.plays import shipped, win
 from tests.levels.typed.samples import text_of
-from tests.tui.cli import test_grade_platforms
-from tests.tui.cli.test_grade_decisions import FILE, HEADER
-from tests.tui.cli.test_grade_platforms import won
+from tests.tui.cli.grade_decisions_helpers import FILE, HEADER
+from tests.tui.cli.grade_platforms_helpers import grade as grade
+from tests.tui.cli.grade_platforms_helpers import won
 
 pytestmark = pytest.mark.slow
 
-grade = test_grade_platforms.grade
 
 IDS = [f"s{number}" for number in range(12)]
 

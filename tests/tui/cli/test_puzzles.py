@@ -8,10 +8,10 @@ from levels.course.pack import open_pack
 from levels.format.orders.stages import nights_of
 from levels.game.moves import Dispatch, Write
 from tests.levels.course.grading import tries
+from tests.levels.course.grading.misconceptions_helpers import cards
 from tests.levels.course.grading.plays import shipped
-from tests.levels.course.grading.test_misconceptions import cards
 from tests.levels.typed.samples import text_of
-from tests.tui.app.screens.test_plain import typed
+from tests.tui.app.screens.plain_helpers import typed
 from tui.cli.entry import run
 
 

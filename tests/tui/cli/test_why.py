@@ -7,7 +7,7 @@ import pytest
 from levels.typed import rulings
 from levels.typed.rulings import rule, tidied
 from tests.levels.typed import treaty
-from tests.tui.app.screens.test_plain import typed
+from tests.tui.app.screens.plain_helpers import typed
 from tui.cli.entry import run
 from tui.view.typed.results import narrator_of
 from tui.view.typed.why import MAX_ANSWERS

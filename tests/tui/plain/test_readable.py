@@ -4,7 +4,7 @@ import pytest
 
 from levels.format.campaign import shipped
 from levels.game.session import LevelSession
-from tests.levels.game.test_predictions import level_of
+from tests.levels.game.predictions_helpers import level_of
 from tests.tui.readable.prompts import last_screen, printed, words
 
 pytestmark = pytest.mark.usefixtures("shared_answers")

@@ -17,7 +17,7 @@ from levels.game.session import LevelSession
 from tests.campaign.plain_player import PlainPlayer, opened
 from tests.levels.typed.ids import ATTACKS, ON_A_BOARD, PAGES
 from tests.paths import BOTH_PATHS
-from tests.released.test_scripts import WINS
+from tests.released.scripts_helpers import WINS
 from tests.soak import soak_except
 from tests.tui.readable.moments import steps
 from tests.tui.readable.prompts import words

@@ -8,7 +8,7 @@ import pytest
 from levels.game.move_rules import Refused
 from levels.store.home import Home
 from levels.war_room import open_war_room, setting_of_file
-from tests.tui.test_cli import strategikon
+from tests.tui.cli_helpers import strategikon
 from tui.cli.commands.replay import replay_files
 from tui.plain import Ended, PlainGame
 

@@ -6,20 +6,18 @@ from random import Random
 
 import pytest
 
-from levels.cards.edits import edit_towards, edits
+from levels.cards.edits import edits
 from levels.format.campaign import shipped
 from levels.format.orders.stages import nights_of
-from levels.game import moves
-from tests.levels.stages import shown_stage
 from tests.paths import BOTH_PATHS, SECOND_PATH
 from tests.soak import scaled, soak
-from tests.tui.app.screens.player import PlayScreen, player
+from tests.tui.app.screens.player import player
 from tests.tui.app.screens.reference_keys import win_stage
+from tests.tui.readable.evidence_helpers import open_stage, run_orders
 from tui.view.board.bands import lanes_of, shortened
 from tui.view.board.description import SELECT_ONLY
 from tui.view.cards.entries import LETTERS, deed_in
 from tui.view.cards.listing import place_of
-from tui.view.game_board import board_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
@@ -36,29 +34,6 @@ ATTACKED = [(e.id, night.number) for e in PATH if e.has_nights for night in nigh
 OTHERS = [(each.id, n + 1) for each in PATH if not each.has_nights for n in range(len(each.stages))]
 OLD_NAMES = re.compile(r"\b(L\d|Primus|Secundus|Tertius|Quartus|Quintus|Sextus|Septimus)\b")
 NAMES = re.compile(r"\b(Caesar|Geta|Numa|Otho|Remus|Livy|Pliny|Cato|Ovid|Sulla|Varro|Galba|Piso|Nerva)\b")
-
-
-async def open_stage(you, id, number):
-    session = await to_thread(shown_stage, id, number)
-    await to_thread(board_of, session)  # It may ask the oracle.
-    await you.app.push_screen(PlayScreen(session))
-    await you.settled()
-
-
-async def run_orders(you, wanted):
-    """Write these orders in the session, and run them with enter."""
-    session = you.session
-
-    def write():
-        while session.run.now.phase != "writing":
-            session.play(moves.Dispatch())
-        while edit := edit_towards(session.run.model.night, session.run.now.orders, wanted):
-            session.play(moves.Draft(0, edit.label))
-            session.play(moves.Dispatch())
-
-    await to_thread(write)
-    you.screen.redraw()
-    await you.press("enter")
 
 
 def board_lines(you):

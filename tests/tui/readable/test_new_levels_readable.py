@@ -6,7 +6,7 @@ from levels.format.load import loads
 from levels.war_room import Setting
 from levels.war_room.saving import level_text
 from tests.docs.pages import example_levels
-from tests.levels.war_room.test_saving import CHAIN, FLOOD, OM
+from tests.levels.war_room.saving_helpers import CHAIN, FLOOD, OM
 from tests.soak import soak
 from tests.tui.readable.checks import complaints
 from tui.app.main import StrategikonApp

@@ -35,10 +35,10 @@ from tests.levels import samples
 from tests.levels.course.samples import level_text
 from tests.levels.typed.samples import text_of
 from tests.levels.typed.service_runs import OVERWRITE, USURPERS, scripted
-from tests.tui.app.screens.hall.test_host import URL, lecture_at
+from tests.tui.app.screens.hall.host_helpers import URL, lecture_at
 from tests.tui.app.screens.player import Player
+from tests.tui.challenge_watch_helpers import FORGETFUL, MAJORITY, slides_for
 from tests.tui.snapshots.shots import Step
-from tests.tui.test_challenge_watch import FORGETFUL, MAJORITY, slides_for
 from tui.app.modes.watch import FileErrors
 from tui.app.screens.board.briefing import BriefingScreen
 from tui.app.screens.campaign.after_win import ChapterEnd, LessonEnd

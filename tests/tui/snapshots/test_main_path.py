@@ -6,8 +6,8 @@ import pytest
 
 from levels.format.campaign import shipped
 from tests.paths import BOTH_PATHS
+from tests.tui.app.screens.main_path_helpers import win
 from tests.tui.app.screens.player import Player
-from tests.tui.app.screens.test_main_path import win
 from tests.tui.snapshots.shots import LARGE, SMALL, Shot
 from tests.tui.snapshots.states import blank_page, board, failed, solved, tried
 

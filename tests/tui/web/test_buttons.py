@@ -7,10 +7,11 @@ from textual.keys import key_to_character
 
 from tests.soak import soak_except
 from tests.tui.app.screens.player import player
+from tests.tui.web.buttons_helpers import enabled
 from tui.app.input import keymap
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.typed.dialogs import Briefing
-from tui.web.page.buttons import buttons_of, disabled_keys
+from tui.web.page.buttons import buttons_of
 
 pytestmark = pytest.mark.slow
 
@@ -19,11 +20,6 @@ WAYS_IN = (
     *("c enter", "f4", "f", "t", "s", "l", "w f tab enter", "w f s", "w enter b"),
 )
 """Keys that lead from the list of levels to each kind of screen."""
-
-
-def enabled(you) -> dict[str, str]:
-    """Label -> key, for the buttons that can be tapped."""
-    return {label: key for key, label in buttons_of(you.app).actions if key not in disabled_keys(you.app)}
 
 
 async def test_the_buttons_are_the_footers_actions(tmp_path):

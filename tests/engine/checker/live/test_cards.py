@@ -9,7 +9,7 @@ from levels.format.orders.stages import nights_of
 from levels.game import moves
 from levels.war_room.cluster import moment_of, next_time
 from levels.war_room.own_clusters import open_cluster
-from tests.levels.cards.test_text import BUILT_IN, level
+from tests.levels.cards.text_helpers import BUILT_IN, level
 from tui.view.game_board import board_of
 
 

@@ -11,11 +11,11 @@ from engine.checker.search.prover import Proved, Prover, has_endless_states
 from engine.checker.search.slicing import sliced
 from engine.checker.world.transitions import World
 from engine.oracle.question import SearchLimits
-from tests.engine.checker.search.test_reductions import plain_search
+from tests.engine.checker.search.reductions_helpers import plain_search
 from tests.engine.simulator.simulated import weathers_of
 from tests.levels.typed.doorbell import COUNTS_RINGS, RINGS, STORM, doorbell
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for, text_of
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak, times_scale
 
 PAGE = doorbell()

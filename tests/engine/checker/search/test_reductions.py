@@ -1,6 +1,5 @@
 """The reductions of the search agree with a plain search, on seeded mutations of the sample protocols."""
 
-import re
 from contextlib import suppress
 from dataclasses import replace
 from itertools import product
@@ -23,41 +22,18 @@ from engine.language.run.call_frame import Meter
 from engine.language.run.interpreter import logged, run_handler
 from engine.oracle.question import SearchLimits
 from levels.typed.rulings import read
+from tests.engine.checker.search.reductions_helpers import (
+    REDUCTIONS,
+    TooLargeError,
+    mutated,
+    no_limit,
+    plain_search,
+)
 from tests.engine.simulator.simulated import random_run
 from tests.levels.typed.samples import page_for, text_of
 from tests.soak import larger, soak, soak_except
 
 SAMPLES = ("treaty-right-lecture", "treaty-right-all-to-all", "road-right-lecture", "road-right-chain")
-REDUCTIONS = (
-    ALL | {"merging"},
-    ALL,
-    {"merging"},
-    {"relevance"},
-    {"hurrying"},
-    {"subsumption"},
-    {"subsumption", "postponing"},
-    {"subsumption", "symmetry"},
-)
-EDITS = (
-    (">=", ">"), (" > ", " >= "), ("==", "!="), ("!=", "=="), (" and ", " or "), ("not ", ""), (" 2", " 1"),
-    ("True", "False"), ("sender", "me"), (r"(?m)(?<=    )\w.*[^:]$", "pass"), (r"(?<=if ).*(?=:)", "True"),
-)  # fmt: skip
-
-
-class TooLargeError(Exception):
-    pass
-
-
-def no_limit(_work):
-    pass
-
-
-def mutated(text, rng):
-    for _ in range(rng.randrange(3)):
-        places = [(each, new) for old, new in EDITS for each in re.finditer(old, text)]
-        match, new = rng.choice(places)
-        text = text[: match.start()] + new + text[match.end() :]
-    return text
 
 
 def small_world(name, rng):
@@ -73,23 +49,6 @@ def small_world(name, rng):
     elif rng.random() < 0.7:
         setup = replace(setup, faults=replace(setup.faults, victims=(rng.choice(list(setup.cast)),)))
     return World(setup, program.handlers)
-
-
-def plain_search(steps, limit):
-    """Every letter is tried in every state. Returns the states in which no start or restart is due."""
-    queue = [(steps.initial, 0)]
-    seen = set(queue)
-    for locals, road in queue:
-        if len(queue) > limit or steps.violation(locals):
-            raise TooLargeError
-        urgent = steps.urgent(locals)
-        for process in range(len(locals)) if urgent is None else [urgent]:
-            for event in steps.events(locals[process], road):
-                choices = steps.choices(locals[process], event)
-                new = {(replaced(locals, process, each.after), road | each.bits) for each in choices} - seen
-                queue += new
-                seen |= new
-    return {locals for locals, _ in seen if steps.urgent(locals) is None}
 
 
 def cases(name, count, limit):

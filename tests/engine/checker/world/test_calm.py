@@ -12,11 +12,12 @@ from levels.format.page.page import page_of
 from levels.typed.proofs import under_rule
 from levels.typed.rulings import rule, tidied
 from levels.typed.saved_tries import SavedTry, saved_ruling
+from tests.engine.checker.world.calm_helpers import WATCH
 from tests.levels.typed.doorbell import COUNTS_RINGS, RINGS, STORM, judged
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for
+from tests.levels.typed.saved_tries_helpers import result_of
 from tests.levels.typed.sentences import assert_is_true
-from tests.levels.typed.test_protocols import assert_is_real
-from tests.levels.typed.test_saved_tries import result_of
 from tests.soak import soak
 from tui.view.typed.report import paragraphs
 
@@ -117,43 +118,6 @@ def test_a_token_that_never_rests_serves_the_whole_script():
 
 # Goals that are met, and then unmet again.
 
-WATCH = """\
-format = 2
-id = "watch"
-title = "The watch"
-source = "Chandra and Toueg 1996"
-idea = "Suspect the silent."
-theorem = "None."
-text = {{ before = "Is Bruno alive?", won = "Won." }}
-
-[page]
-goal = "Know whether Bruno is alive"
-task = "From some time on, Anna's latest report is true."
-cast = {{ Anna = "watcher", Bruno = "sleeper" }}
-starter = ""
-
-[roles]
-sleeper = {{}}
-watcher.deeds.report = {{ fields = ["awake"], means = "says whether Bruno is alive" }}
-
-[service]
-role = "watcher"
-means = "Nobody waits for it."
-operations = {{ ask = "()" }}
-script = "((),)"
-
-[goals.accurate]
-at_the_end = "next((each.awake for each in history[::-1] if each.kind == 'report'), True) != Bruno.alive"
-says = "Anna's latest report is false."
-
-[[weather]]
-title = "Calm"
-
-[[weather]]
-title = "Plague"
-{weather}
-deaths = {{ sleeper = 1 }}
-"""
 PINGS = """\
 watcher, memory:
     heard = True

@@ -22,30 +22,16 @@ from levels.game.move_rules import Refused
 from levels.typed.live import live_clock
 from levels.typed.rulings import read, rule, scores_if_won, tidied
 from levels.war_room.own_clusters import open_protocol
-from tests.engine.checker.live.test_protocols import assert_plays_as_told, run
+from tests.engine.checker.live.protocols_helpers import assert_plays_as_told, run
+from tests.engine.checker.world.fault_models_helpers import CALM, HEAD, LOCK, QUEUE, SHOP
 from tests.engine.simulator.simulated import first_failure, short_runs
 from tests.levels.typed.doorbell import doorbell_text
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.sentences import assert_is_true
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.quick_wins import quick_wins
 from tui.view.typed.results import narrator_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
-
-HEAD = """
-format = 2
-id = "tiny"
-title = "Tiny"
-source = "None"
-idea = "An idea."
-theorem = "A theorem."
-text = { before = "Before.", won = "Won." }
-[page]
-goal = "A goal"
-task = "A task."
-starter = ""
-"""
-CALM = '\n[[weather]]\ntitle = "Calm"\n'
 
 
 @cache
@@ -254,24 +240,6 @@ def test_seal_is_an_ordinary_name_on_a_page_without_seals():
 
 # Clients.
 
-SHOP = f"""
-cast = {{ A = "shop", B = "shop" }}
-[roles.shop]
-[service]
-role = "shop"
-means = "A request."
-operations = {{ enter = "()" }}
-script = "((), ())"
-asks = "one server"
-[goals]
-waits = {{ at_the_end = "any(not each.replies for each in requests)", says = "A client waits." }}
-{CALM}
-[[weather]]
-title = "Flood"
-clients = true
-partitions = 1
-available = true
-"""
 ASKS_A = "shop, on request(ticket):\n    send(A, Q, ticket)\nshop, on Q(ticket):\n    reply(ticket)\n"
 
 
@@ -304,28 +272,6 @@ def test_a_crash_can_make_a_server_miss_a_new_request():
         judged(page.replace("crashes = 1", "crashes = 2"), "shop, on request(ticket):\n    reply(ticket)")
         == "proved fails"
     )
-
-
-TWO = 'two = { never = "len([r for r in requests if r.replies and not r.done]) > 1", says = "Two." }'
-LOCK = (
-    SHOP.replace('asks = "one server"', 'asks = "once"\nholds = true')
-    .replace("clients = true\npartitions = 1\navailable = true", 'links = "fifo"')
-    .replace("[goals]", f"[goals]\n{TWO}")
-)  # fmt: skip
-QUEUE = """
-shop, memory:
-    queue = []
-shop, on request(ticket):
-    send(A, WANT, ticket)
-shop, on WANT(ticket):
-    queue.append(ticket)
-    if len(queue) == 1: reply(ticket)
-shop, on done():
-    send(A, FREE)
-shop, on FREE():
-    queue.pop(0)
-    if queue: reply(queue[0])
-"""
 
 
 def test_the_level_says_when_a_client_is_done():

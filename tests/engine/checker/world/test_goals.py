@@ -19,9 +19,9 @@ from levels.typed.certify import problems_of, summary
 from levels.typed.odd_deeds import goal_errors
 from levels.typed.puzzle import why_no_puzzle
 from levels.typed.rulings import read, rule
-from tests.engine.checker.search.test_reductions import REDUCTIONS, no_limit
+from tests.engine.checker.search.reductions_helpers import REDUCTIONS, no_limit
 from tests.levels.typed.doorbell import OPENS, RINGS, STORM, doorbell, doorbell_text, judged
-from tests.levels.typed.test_protocols import assert_is_real
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.soak import soak
 from tui.cli.entry import run
 from tui.view.typed.report import paragraphs

@@ -13,7 +13,8 @@ from engine.language.run.typed_machine import TypedMachine
 from engine.language.values import brief, size_of
 from levels.typed.rulings import fingerprint, tidied
 from tests.engine.language.harness import first_values, in_python, in_the_game, parsed, protocol
-from tests.engine.language.parse.test_language import HABITS, HELPERS, MEMORY, STATEMENTS
+from tests.engine.language.parse.fuzz_helpers import FIRST, GROWTH
+from tests.engine.language.parse.language_helpers import HABITS, HELPERS, MEMORY, STATEMENTS
 from tests.engine.language.programs import program
 from tests.levels.typed.treaty import PAGE
 from tests.soak import soak, times_scale
@@ -87,19 +88,6 @@ def _mistake_in(text):
         given = dict.fromkeys(("sender", *found.messages.get(event, ())), "Bruno")
         machine.run_handler(0, machine.begin(0), event, given)
     return 1
-
-
-GROWTH = [
-    "x = [x]", "x = (x, y)", "x = {x}", "x = {x: y}", "x = {1: x}", "x = x + x", "x += y", "x *= 200",
-    "x = x * x", "x = [x] * 200", "x = 200 * [[y] * 200]", "x.append(x)", "x.extend(x)", "x.add(y)", "x[y] = x",
-    "x |= {y}", "x.setdefault(y, []).append(x)", "x = f'{x}{y}'", "x = int(str(x) + '9')",
-    "x = list(zip(x, x, y))", "x = -x", "x = list(enumerate(x))", "x = sum([x, y], x)", "x = list(x.items())",
-    "x = range(999999999)", "x, y = y, x", "x = [[y for a in x] for b in x]",
-    "x = sorted([x, y], key=lambda a: [a] * 99)", "while x: x = [x]", "while True: send(OTHERS, PING, x)",
-    "for a in range(150):\n    for b in range(150): y = x == x", "y = x", "x = [*x, *x]", "x = {*x, y}",
-    "y, *x = [x, x, y]", "x = list(zip(*[x] * 99))",
-]  # fmt: skip
-FIRST = ["2", "'ab'", "[1]", "[[1]]", "{1}", "{1: [2]}"]
 
 
 @pytest.mark.parametrize("seeds", [range(30), soak(range(30, times_scale(500)))], ids=str)

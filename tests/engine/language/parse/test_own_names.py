@@ -12,7 +12,7 @@ from levels.format.page.page import page_of
 from levels.typed.certify import problems_of
 from levels.typed.live import live_clock
 from levels.typed.rulings import mistake_in, read, rule
-from tests.engine.checker.world.test_calm import WATCH
+from tests.engine.checker.world.calm_helpers import WATCH
 from tests.levels.typed.doorbell import RINGS, STORM, doorbell, doorbell_text, judged
 from tests.soak import soak_except
 from tui.view.typed.report import paragraphs

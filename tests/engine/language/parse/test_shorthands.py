@@ -7,7 +7,7 @@ import pytest
 
 from engine.language.parse.syntax import CodeError
 from tests.engine.language.harness import in_python, in_the_game, protocol
-from tests.engine.simulator.test_same_code import compare
+from tests.engine.simulator.same_code_helpers import compare
 from tests.levels.typed.doorbell import RINGS, judged
 from tests.soak import soak
 

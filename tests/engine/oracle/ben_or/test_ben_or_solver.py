@@ -17,7 +17,7 @@ from engine.oracle import search
 from engine.oracle.ben_or.solver import answer
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.protocols.asynchronous.ben_or import DONE, BenOr, Coin, ben_or
-from tests.engine.oracle.ben_or.test_valency import army, wandered
+from tests.engine.oracle.ben_or.valency_helpers import army, wandered
 from tests.engine.oracle.raw_valency import graph_from, node_of
 from tests.soak import scaled, soak
 

@@ -13,7 +13,6 @@ from hypothesis import strategies as st
 from engine.model.agents import Seeded
 from engine.model.configuration import Configuration, Phase
 from engine.model.faults import Faults
-from engine.model.orders import ATTACK, RETREAT
 from engine.model.play_out import play
 from engine.model.run import Run
 from engine.model.timing.asynchronous import Asynchronous, Crash
@@ -24,22 +23,16 @@ from engine.oracle.question import SearchLimits
 from engine.oracle.solver import Valences
 from engine.protocols import machine
 from engine.protocols.asynchronous.ben_or import UNSURE, BenOr, Coin, Vote, ben_or
+from tests.engine.oracle.ben_or.valency_helpers import A, R, army, wandered
 from tests.engine.oracle.raw_valency import Node, configuration, graph_from, node_of, valences_in
-from tests.engine.protocols.asynchronous.test_ben_or import TestTheEndlessRun
+from tests.engine.protocols.asynchronous.ben_or_helpers import TestTheEndlessRun
 from tests.engine.schedules import happened
 from tests.soak import scaled, soak
 
 pytestmark = pytest.mark.slow
 
-A, R = ATTACK, RETREAT
 COINS: tuple[Coin, ...] = ("zero", "parity", "keep", "fair")
 SIZES = [(2, 0), (3, 1), (4, 1), (5, 1), (5, 2), (6, 2), (7, 2), (7, 3)]
-
-
-def army(inputs: str, coin: Coin = "parity", rounds: int | None = 50, crashes: int = 0) -> Asynchronous:
-    """A Ben-Or model with as many faults as it tolerates."""
-    letters = tuple(A if letter == "A" else R for letter in inputs)
-    return Asynchronous(ben_or(len(inputs), None, coin, rounds=rounds), letters, Faults(crashes=crashes))
 
 
 def shown(valence: frozenset[Any] | None) -> str:
@@ -169,16 +162,6 @@ class TestAgainstFullSearch:
                     waiting += [n for n in after if n not in seen]
                     seen |= after
             assert truth[node] == frozenset().union(*(n[3] for n in seen))
-
-
-def wandered(inputs: str, coin: Coin, crashes: int, numbers: list[int], rounds: int = 50) -> Run[Configuration]:
-    """A run with these picks, each taken modulo the number of options."""
-    run = Run(army(inputs, coin, rounds, crashes))
-    for number in numbers:
-        if run.pending is None:
-            break
-        run.extend(number % len(run.pending.options))
-    return run
 
 
 POSITIONS = st.builds(

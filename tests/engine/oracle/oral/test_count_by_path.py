@@ -18,7 +18,7 @@ from engine.oracle.oral.solver import answer, fewest_lies
 from engine.oracle.question import SearchLimitExceeded, SearchLimits
 from engine.protocols.oral.oral_messages import OralMessages
 from tests.engine.oracle.armies import army, asked
-from tests.engine.oracle.oral.test_count_before_start import path_by_path
+from tests.engine.oracle.oral.count_before_start_helpers import path_by_path
 
 
 def fresh(model: Model, traitors: tuple[int, ...]) -> CostTables:

@@ -20,7 +20,7 @@ from engine.oracle.theorems import paxos_search
 from engine.oracle.theorems.paxos import MAJORITIES, proof
 from engine.protocols.paxos.machine import MUTANTS, Paxos
 from tests.engine.oracle.armies import army
-from tests.engine.oracle.theorems.test_paxos_search import TWO, ask, paxos
+from tests.engine.oracle.theorems.paxos_search_helpers import TWO, ask, paxos
 from tests.soak import scaled, soak, soak_except
 
 ALWAYS = ("agreement", "validity", "promises-kept", "proposals-safe")

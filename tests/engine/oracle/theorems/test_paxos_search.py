@@ -8,39 +8,21 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from engine.model.agents import Seeded
-from engine.model.configuration import Configuration
 from engine.model.faults import Faults
-from engine.model.orders import ATTACK, RETREAT
+from engine.model.orders import ATTACK
 from engine.model.properties import find_property
 from engine.model.run import Run
-from engine.model.timing.asynchronous import Asynchronous
 from engine.oracle import search
 from engine.oracle.question import Answer, Question, SearchLimits, Unanswerable
 from engine.oracle.theorems import paxos_search
 from engine.oracle.theorems.paxos_search import ReducedStateSpace, find_livelock
-from engine.protocols import machine
 from engine.protocols.paxos.messages import Promise
 from tests.engine.oracle.armies import army
+from tests.engine.oracle.theorems.paxos_search_helpers import ask, paxos
 from tests.engine.schedules import delivered, happened, survey
 from tests.soak import scaled, soak, soak_except
 
-TWO = (ATTACK, RETREAT)
 PROMISES = ("agreement", "validity", "promises-kept", "proposals-safe", "termination")
-
-
-def paxos(faults: Faults | None = None, inputs: tuple[str, ...] = TWO, **parameters: Any) -> Asynchronous:
-    built = machine("paxos", proposers=len(inputs), **{"ballots": 1, **parameters})
-    return Asynchronous(built, (*inputs, *(None,) * (built.processes - len(inputs))), faults)
-
-
-def ask(
-    model: Any,
-    about: str = "agreement",
-    measure: Any = "steps",
-    start: Run[Configuration] | None = None,
-    wanted: bool = False,
-) -> Question:
-    return Question(start or Run(model), about, wanted, frozenset({"scheduler"}), {}, measure)
 
 
 def answered(question: Question, limits: SearchLimits | None = None) -> Answer:

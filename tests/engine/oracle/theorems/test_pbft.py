@@ -21,7 +21,7 @@ from engine.oracle.theorems import pbft
 from engine.oracle.theorems.pbft import EQUIVOCATION, QUORUMS, proof
 from engine.protocols.pbft.machine import Pbft
 from tests.engine.oracle.armies import army as orals
-from tests.engine.protocols.test_pbft import Chatter, army, first_view, verdict
+from tests.engine.protocols.pbft_helpers import Chatter, army, first_view, verdict
 from tests.soak import scaled, soak
 
 PROMISES = ("agreement", "validity")

@@ -24,7 +24,7 @@ from engine.oracle.theorems.reliable_broadcast import proof
 from engine.protocols import machine
 from engine.protocols.asynchronous.reliable_broadcast import ReliableBroadcast
 from tests.engine.oracle.armies import army
-from tests.engine.protocols.asynchronous.test_reliable_broadcast import all_behaviours
+from tests.engine.protocols.asynchronous.reliable_broadcast_helpers import all_behaviours
 from tests.soak import scaled
 
 PROMISES = ("agreement", "totality", "validity")

@@ -13,7 +13,7 @@ from levels.course.grading.replaying.grader import Grader
 from levels.format import campaign
 from levels.store.transcript import Move, Transcript
 from tests.levels.course.grading.plays import play, shipped
-from tests.levels.game.test_workings import drawn, won
+from tests.levels.game.workings_helpers import drawn, won
 from tests.soak import times_scale
 
 LABELS = (

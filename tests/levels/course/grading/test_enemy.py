@@ -16,9 +16,9 @@ from levels.course.grading.platforms.platform_runs import PACK, grade_submission
 from levels.course.publishing import public_pack
 from levels.typed import rulings
 from tests.engine.simulator.conftest import scripts as scripts
-from tests.levels.course.grading.test_misconceptions import cards
-from tests.levels.course.grading.test_searches import attempts, file, forks, tried, wrong_cards
-from tests.levels.course.grading.test_searches import grade as grade
+from tests.levels.course.grading.misconceptions_helpers import cards
+from tests.levels.course.grading.searches_helpers import attempts, file, forks, tried, wrong_cards
+from tests.levels.course.grading.searches_helpers import grade as grade
 from tests.levels.typed.treaty import ALL_TO_ALL, LEVEL
 from tests.small_pages import RIGHT
 from tui.cli.entry import run

@@ -17,8 +17,8 @@ from levels.format.exam_file import exam_id
 from levels.game.opening import open_session
 from levels.game.session import LevelSession
 from levels.store.home import Home
+from tests.levels.commands_helpers import said
 from tests.levels.course.grading.plays import changed, play, shipped
-from tests.levels.test_commands import said
 from tui.cli.commands.export import export_levels
 from tui.cli.commands.grade import grade
 from tui.cli.commands.wanted import Wanted

@@ -6,7 +6,6 @@ from time import process_time
 
 import pytest
 
-from levels.cards.edits import edit_towards
 from levels.course.grading.homework import Homework, homework_of
 from levels.course.grading.replaying.grader import Grader
 from levels.course.grading.replaying.workers import grade_all
@@ -14,10 +13,10 @@ from levels.course.grading.reports.misconceptions import Misconceptions, typical
 from levels.course.grading.reports.mistake_report import analysis_errors_note
 from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
-from levels.game.moves import Dispatch, Draft, Write
-from levels.game.session import LevelSession
+from levels.game.moves import Dispatch, Write
 from levels.typed import rulings
 from levels.typed.rulings import rule, tidied, without_comments
+from tests.levels.course.grading.misconceptions_helpers import COPY, cards
 from tests.levels.course.grading.plays import shipped
 from tests.levels.course.grading.tries import LAMP, submission, typed
 from tests.levels.typed.samples import NAMES, page_for, text_of
@@ -27,7 +26,6 @@ from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE, RIGHT
 pytestmark = pytest.mark.slow
 
 HOMEWORK = Homework("all")
-COPY = "A process acts on a second copy of a letter"
 LATE = "A process sends or acts first, and crashes before it writes to disk"
 RENAMED = COUNTS_COPIES.replace("yes", "ayes").replace("VOTE", "BALLOT")
 
@@ -85,17 +83,6 @@ def test_code_with_its_authors_name_is_never_handed_on():
 def test_removing_comments_keeps_strings_and_line_numbers():
     text = '"""Ada\'s\nwork"""\nx = "a # b"  # Ada\'s\n# Ada\ny = 1'
     assert without_comments(text) == '"""\n"""\nx = "a # b"\n\ny = 1'
-
-
-def cards(student, *designs):
-    level, moves = shipped("paymaster"), []
-    session, night = LevelSession(level, record=moves.append), nights_of(level)[0]
-    for design in designs:
-        while edit := edit_towards(night, session.run.now.orders, design):
-            session.play(Draft(0, edit.label))
-            session.play(Dispatch())
-        session.play(Dispatch())
-    return submission(level, student, moves)
 
 
 def test_a_student_who_wins_the_night_got_past_the_mistake():

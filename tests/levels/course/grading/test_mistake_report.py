@@ -11,8 +11,8 @@ from engine.checker.search.verdicts import Verdict
 from levels.course.grading.reports.mistake_report import percent, read_mistakes
 from levels.format.orders.stages import nights_of
 from levels.typed import rulings
+from tests.levels.course.grading.misconceptions_helpers import COPY, cards
 from tests.levels.course.grading.plays import shipped
-from tests.levels.course.grading.test_misconceptions import COPY, cards
 from tests.levels.course.grading.tries import LAMP, typed
 from tests.levels.typed.treaty import COUNTS_COPIES
 from tests.small_pages import BLANK_PAGE, RIGHT, STARTS_ONCE

@@ -22,36 +22,26 @@ from levels.course.grading.replaying.searches import MAX_TEXTS, Interrupted
 from levels.course.pack import open_pack
 from levels.course.publishing import public_pack
 from levels.format.orders.night import Night
-from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
-from levels.game.moves import Dispatch, Write
+from levels.game.moves import Write
 from levels.typed.rulings import rule, tidied
 from levels.typed.saved_tries import text_with_result
+from tests.levels.course.grading.misconceptions_helpers import cards
 from tests.levels.course.grading.plays import shipped
-from tests.levels.course.grading.test_misconceptions import cards
+from tests.levels.course.grading.searches_helpers import attempts, file, forks, tried, wrong_cards
+from tests.levels.course.grading.searches_helpers import grade as grade
 from tests.levels.course.grading.tries import LAMP, submission
 from tests.levels.typed import treaty
 from tests.small_pages import ALWAYS_LIGHTS, BLANK_PAGE, RIGHT, STARTER, STARTS_ONCE, WASTEFUL
-from tui.cli.entry import run
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("short_attacks")]
 
-forks = pytest.mark.usefixtures("forked_workers")
 
 LIGHTS_TWICE = RIGHT.replace("lit = True", "lit = False")
 """Fails in the second weather, as the starter does."""
 SLOW = STARTER + "\n# never ends"
 SECONDS = "4"
 """An honest win needs less than a quarter of this."""
-HOMEWORK = (
-    'format = 1\nid = "w"\ntitle = "W"\norder = ["lamp", "paymaster"]\n[points]\nsolved = 4\nper_star = 2\n'
-)
-
-
-def tried(text, stars=0):
-    """The moves of a try without a saved run, after which the file claims these stars."""
-    end = [{"move": "end", "won": True, "stars": stars}] if stars else []
-    return [Write(text).record, Dispatch().record, *end]
 
 
 @cache
@@ -61,11 +51,6 @@ def saved_result(text):
 
 def refuted(text):
     return [*tried(text), Write(saved_result(text)).record]
-
-
-def file(*attempts, student="ada", level=LAMP):
-    raw = b"".join(submission(level, student, [m for each in tries for m in each]).raw for tries in attempts)
-    return Submission(f"{student}.jsonl", raw)
 
 
 @pytest.fixture
@@ -81,31 +66,6 @@ def searched(monkeypatch):
 
     monkeypatch.setattr(searches, "rule", logged)
     return texts
-
-
-@pytest.fixture
-def grade(tmp_path, monkeypatch, capsys):
-    """Runs the command, and returns its exit code and its output."""
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setenv("STRATEGIKON_HOME", str(tmp_path / "home"))
-    Path("w").mkdir()
-    Path("w/pack.toml").write_text(HOMEWORK)
-    Path("w/lamp.toml").write_text(BLANK_PAGE)
-
-    def graded(*files, options=()):
-        for each in files:
-            Path(each.name).write_bytes(each.raw)
-        code = run(["grade", *(each.name for each in files), "--levels", "w", *options])
-        return code, "".join(capsys.readouterr())
-
-    return graded
-
-
-def attempts(hand_in, **options):
-    levels = LAMP, treaty.LEVEL, shipped("paymaster")
-    grader = Grader(Homework("all", single={each.id: each for each in levels}))
-    vars(grader).update(options)
-    return grader.grade(hand_in).attempts
 
 
 def test_a_claimed_win_is_the_only_try_that_is_searched(searched):
@@ -179,11 +139,6 @@ def test_a_page_without_records_gives_every_star_for_a_win(tmp_path, searched):
     hand_in = submission(homework.level("lamp"), "ada", [*tried(WASTEFUL, 3), *tried(SLOW, 3)])
     (attempt,) = Grader(homework).grade(hand_in).attempts
     assert (attempt.verdict, attempt.reason, homework.points_of(attempt)) == ("ok", "all three stars", 3)
-
-
-def wrong_cards():
-    night = nights_of(shipped("paymaster"))[0]
-    return night, next(iter(night.wrong.values()))
 
 
 def test_cards_that_the_student_went_on_editing_are_not_searched(monkeypatch):

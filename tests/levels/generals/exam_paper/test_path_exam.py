@@ -12,7 +12,7 @@ from levels.format.exam_file import PATH_EXAMS, QUESTIONS, exam_id, exam_seed
 from levels.game.today import new_exam
 from levels.generals.exam_paper.paper import generators, make_question, questions
 from levels.store.home import Home
-from tests.levels.generals.exam_paper.test_questions import Places, check
+from tests.levels.generals.exam_paper.questions_helpers import Places, check
 from tests.tui.app.screens.player import player
 from tui.view.campaign.cards import main_path
 

@@ -3,36 +3,11 @@
 import pytest
 
 from levels.format.load import loads
-from tests.levels.lecture.hall.test_show import slides
-from tui.app.widgets.wall import render_slide
+from tests.levels.lecture.hall.evidence_helpers import GENERAL, drawn
+from tests.levels.lecture.hall.show_helpers import slides
 from tui.view.hall.show import Show
 
 pytestmark = pytest.mark.usefixtures("shared_answers")
-
-GENERAL = """\
-format = 1
-id = "night-watch"
-title = "Night watch"
-source = "Lamport, Shostak, Pease 1982"
-idea = "Loyal generals agree."
-theorem = "Theorem 1"
-player = { role = "general", seats = [1], sees = "own-view" }
-goal = { keep = "agreement" }
-text = { before = "Decide.", won = "All agree." }
-[scenario]
-order = "retreat"
-"""
-
-
-def words(text):
-    return " ".join(text.split())
-
-
-def drawn(page):
-    counts = [None] * len(page.ballot.options) if page.ballot else ()
-    text = render_slide(page, 60, 17, True, counts).plain
-    assert max(map(len, text.splitlines())) <= 60
-    return words(text)
 
 
 def until_the_vote(scenario):

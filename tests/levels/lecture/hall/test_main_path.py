@@ -3,7 +3,7 @@
 import pytest
 
 from levels.store.home import Home
-from tests.levels.lecture.hall.test_show import PACK, slides
+from tests.levels.lecture.hall.show_helpers import PACK, slides
 from tests.paths import BOTH_PATHS
 from tests.soak import soak_except
 from tui.view.hall.show import save_show, show_for

@@ -16,9 +16,9 @@ from levels.format.orders.stages import nights_of
 from levels.lecture.room.room import Room
 from levels.stage.turns import Stopped
 from tests.levels.cards.examples import supper
-from tests.levels.lecture.hall.test_evidence import drawn, words
-from tests.levels.lecture.hall.test_show import PACK, WITH_NIGHTS, shown
-from tests.levels.lecture.hall.test_truth import KEYS, slides_of, text
+from tests.levels.lecture.hall.evidence_helpers import drawn, words
+from tests.levels.lecture.hall.show_helpers import PACK, WITH_NIGHTS, shown
+from tests.levels.lecture.hall.truth_helpers import KEYS, slides_of, text
 from tests.soak import soak_except
 from tui.view.hall.show import NothingToVoteOn, Show
 from tui.web.phones.polling import Polling

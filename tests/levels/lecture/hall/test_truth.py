@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 
 from engine.model.run import Run
-from engine.oracle.question import DEFAULT_LIMITS, SearchLimits
 from engine.util.grammar import number_word
 from levels.format.level import Level
 from levels.format.load import loads
@@ -22,39 +21,19 @@ from levels.lecture.hall.ballot import Ballot, audience_predictions, ballot_of, 
 from levels.stage.advice.solver import solve
 from levels.stage.playable import PlayableStage
 from levels.war_room.task import Cluster
-from tests.levels.lecture.hall.test_evidence import GENERAL, drawn, words
-from tests.levels.lecture.hall.test_show import PACK, WITH_VOTE, slides
+from tests.levels.lecture.hall.evidence_helpers import GENERAL, drawn, words
+from tests.levels.lecture.hall.show_helpers import PACK, WITH_VOTE, slides
+from tests.levels.lecture.hall.truth_helpers import KEYS, slides_of, text
 from tests.soak import soak_except
-from tests.tui.cli.test_check_and_pack import LEVEL
+from tests.tui.cli.check_and_pack_helpers import LEVEL
 from tui.view.board.as_text import body_lines
 from tui.view.game_board import board_of
 from tui.view.hall.pages import HallSlide
-from tui.view.hall.show import Show
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 
 SAMPLE = ("three-worlds", "seven-tents", "one-last-letter", "the-receipt", "split-brain", "echo-ready")
 every_level = pytest.mark.parametrize("id", soak_except(WITH_VOTE, *SAMPLE))
-
-
-def slides_of(level: Level, limits: SearchLimits = DEFAULT_LIMITS) -> list[HallSlide]:
-    show = Show(level)
-    pages = [show.page]
-    while show.page.kind != "end":
-        while show.is_waiting:
-            show.compute_pages(limits)
-            show.refresh_pages()
-        if show.forward() and not show.field:
-            pages.append(show.page)
-    return pages
-
-
-def text(*pages: HallSlide) -> str:
-    parts = []
-    for page in pages:
-        asked = (page.ballot.question, *(each.says for each in page.ballot.options)) if page.ballot else ()
-        parts += [page.head, page.big, page.deed, *page.lines, *page.table, *asked]
-    return words(" ".join(parts))
 
 
 def is_result(page: HallSlide) -> bool:
@@ -240,10 +219,6 @@ def test_a_city_that_can_also_delay_is_not_asked_only_about_captures() -> None:
 
 
 # No slide names a key or a command, or is cut off.
-
-KEYS = re.compile(
-    r"\bstrategikon \w|\b(press|hit|click) (the )?(enter|space|tab|esc|\w\b)|\[ \]|[{}]|\bsubmit", re.I
-)
 
 
 @every_level

@@ -1,9 +1,9 @@
 """A stage that the oracle cannot solve. This test must not share the oracle's answers with other tests."""
 
 from engine.oracle.question import SearchLimits
-from tests.levels.lecture.hall.test_evidence import words
-from tests.levels.lecture.hall.test_show import PACK
-from tests.levels.lecture.hall.test_truth import slides_of, text
+from tests.levels.lecture.hall.evidence_helpers import words
+from tests.levels.lecture.hall.show_helpers import PACK
+from tests.levels.lecture.hall.truth_helpers import slides_of, text
 
 
 def test_no_victory_text_follows_a_stage_that_was_not_solved() -> None:

@@ -10,7 +10,7 @@ from levels.lecture.hall.ballot import ballot_of
 from levels.lecture.hall.outcome import outcome
 from levels.store.home import Home
 from tests.docs.pages import text
-from tests.levels.lecture.hall.test_show import PACK, WITH_VOTE, slides
+from tests.levels.lecture.hall.show_helpers import PACK, WITH_VOTE, slides
 from tests.soak import soak_except
 from tui.view.hall.evidence import stage_evidence
 from tui.view.hall.show import Show, save_show

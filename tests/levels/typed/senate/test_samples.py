@@ -3,10 +3,10 @@
 import pytest
 
 from levels.typed.rulings import rule, scores_if_won, tidied
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.senate.samples import NAMES, RIGHT, SOLUTIONS, text_of
 from tests.levels.typed.sentences import assert_is_true
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import larger, soak_except
 from tui.view.typed.results import narrator_of
 

@@ -8,10 +8,10 @@ from levels.explain.narrator import Narrator
 from levels.explain.story import Story
 from levels.typed.certify import summary
 from levels.typed.rulings import read, rule, scores_if_won, tidied
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.sentences import assert_is_true, assert_steps_explain_every_change
 from tests.levels.typed.service.samples import NAMES, RIGHT, WRONG, text_of
 from tests.levels.typed.service.worlds import PAGE, Game, verdict_in
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import larger, soak, soak_except
 from tui.view.typed.results import narrator_of
 

@@ -14,10 +14,10 @@ from levels.format.campaign import shipped
 from levels.format.load import loads
 from levels.format.page.page import page_of
 from levels.typed.rulings import rule, tidied
+from tests.levels.typed.protocols_helpers import assert_is_real
 from tests.levels.typed.sentences import assert_is_true
 from tests.levels.typed.service.samples import text_of
 from tests.levels.typed.service.worlds import FAILS_IN, PAGE, setup_in, verdict_in
-from tests.levels.typed.test_protocols import assert_is_real
 from tests.soak import soak_except
 from tui.view.typed.results import narrator_of
 

@@ -4,8 +4,8 @@ import pytest
 
 from tests.levels.stages import shown_stage
 from tests.tui.app.screens.hands import Mouse
+from tests.tui.app.screens.main_path_helpers import play_everything
 from tests.tui.app.screens.player import PlayScreen, player
-from tests.tui.app.screens.test_main_path import play_everything
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

@@ -7,9 +7,10 @@ from textual import events
 
 from levels.format.friend_code import BREAKIT, INBOX, REPLY
 from tests.levels.stages import typed_answers
+from tests.tui.app.screens.friend_helpers import line_in
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import BriefingScreen, CampaignScreen, Player, player
 from tests.tui.app.screens.reference_keys import choose
-from tests.tui.app.screens.test_plain import typed
 from tui.app.screens.friend import FromFriend, ToFriend
 
 
@@ -17,11 +18,6 @@ async def paste(friend: Player, text: str) -> None:
     """Paste a text, as the terminal sends it."""
     friend.app.post_message(events.Paste(text))
     await friend.settled()
-
-
-def line_in(shown: str, word: str) -> str:
-    """The line on the screen that begins with this word."""
-    return next(part for part in shown.split() if part.startswith(f"{word}-"))
 
 
 async def test_friend_code_round_trip(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,8 +1,5 @@
 """Plain mode through a pipe saves the same moves as the full-screen game."""
 
-import gc
-from contextlib import redirect_stderr, redirect_stdout
-from io import StringIO
 from pathlib import Path
 from typing import Any
 
@@ -11,26 +8,11 @@ import pytest
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.levels.stages import typed_answers
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.reference_keys import win_stage
-from tests.tui.keyboard_input import Typed
-from tui.cli.entry import run
 
 pytestmark = pytest.mark.slow
-
-
-def typed(home: Path, *arguments: str, lines: str) -> str:
-    """All that the game prints for these lines on its standard input, on a screen that holds it."""
-    out, err = StringIO(), StringIO()
-    with pytest.MonkeyPatch.context() as patch, redirect_stdout(out), redirect_stderr(err):
-        patch.setenv("STRATEGIKON_HOME", str(home))
-        patch.setenv("LINES", "9999")
-        patch.setattr("sys.stdin", Typed(lines))
-        code = run(["play", *arguments])
-    # Release the lock on the saved game, as the end of the process would.
-    gc.collect()
-    assert (code, err.getvalue()) == (0, "")
-    return out.getvalue()
 
 
 def moves(home: Path) -> list[dict[str, Any]]:

@@ -3,11 +3,11 @@
 import pytest
 
 from levels.generals.tasks.cases import Cases
-from tests.levels.game.test_practice import SERIES
+from tests.levels.game.practice_helpers import SERIES
 from tests.levels.stages import shown_stage
 from tests.soak import soak_except
-from tests.tui.app.screens.board.test_exam import answer
-from tests.tui.app.screens.board.test_timely_feedback import show
+from tests.tui.app.screens.board.exam_helpers import answer
+from tests.tui.app.screens.board.timely_feedback_helpers import show
 from tests.tui.app.screens.player import player
 from tui.view.draw.body import RenderContext
 from tui.view.draw.lines import plain

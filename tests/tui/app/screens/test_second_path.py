@@ -13,11 +13,11 @@ from tests.paths import BOTH_PATHS, SECOND_PATH
 from tests.soak import soak
 from tests.tui.app.screens.attacker import break_it
 from tests.tui.app.screens.hands import Keys, Mouse
+from tests.tui.app.screens.main_path_helpers import go_on, level_of, win
 from tests.tui.app.screens.player import Player, player
 from tests.tui.app.screens.reference_keys import win_stage
-from tests.tui.app.screens.test_main_path import go_on, level_of, win
-from tests.tui.app.screens.typed.test_blank_page import run
-from tests.tui.readable.test_evidence import open_stage
+from tests.tui.app.screens.typed.blank_page_helpers import run
+from tests.tui.readable.evidence_helpers import open_stage
 from tui.app.screens.campaign.after_win import PathEnd
 from tui.capture.screenshots import MemoryHome, studio
 from tui.plain import Ended, PlainGame

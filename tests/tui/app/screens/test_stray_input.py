@@ -1,20 +1,18 @@
 """Every deliberate press acts, in order. A held key does not, and input without an effect says so."""
 
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from itertools import accumulate
 from pathlib import Path
 from threading import Event
-from typing import Any
 
 import pytest
 from textual import events
 
 from levels.game.session import Session
 from tests.earlier_levels import earlier_pack
-from tests.tui.app.screens.board.test_oracle import quick, until
-from tests.tui.app.screens.player import BriefingScreen, CampaignScreen, Player, PlayScreen, keys, player
-from tui.app.input.guard import AUTO_REPEAT, InputGuard
+from tests.tui.app.screens.board.oracle_helpers import quick, until
+from tests.tui.app.screens.player import BriefingScreen, CampaignScreen, PlayScreen, keys, player
+from tests.tui.app.screens.stray_input_helpers import typist
+from tui.app.input.guard import InputGuard
 from tui.app.screens import worker
 from tui.app.screens.dialogs import Confirm, Notice
 from tui.app.screens.worker import Wait
@@ -23,40 +21,6 @@ pytestmark = pytest.mark.slow
 
 HELD = [0.66, *[0.03] * 8]
 """The gaps between the presses that a held key sends."""
-
-
-class Typist(Player):
-    """A player with a fake clock. Handling an event takes a millisecond."""
-
-    now = 0.0
-
-    async def send(self, gap: float, *burst: events.Event) -> None:
-        """After `gap` seconds, send events that arrive together."""
-        for event in burst:
-            event.time = self.now + gap
-            self.app.post_message(event)
-        self.now += gap + 0.001
-        await self.heard()
-        self.app.keyboard.note_screen()
-
-    async def type(self, text: str, *gaps: float) -> None:
-        """Send the keys once after each gap."""
-        for gap in gaps or (5,):
-            await self.send(gap, *(events.Key(name, name if len(name) == 1 else None) for name in keys(text)))
-        # No repeat follows.
-        self.now += AUTO_REPEAT
-        self.app.call_later(self.app._handle_if_idle)
-        await self.settled()
-
-
-@asynccontextmanager
-async def typist(home: Path, **given: Any) -> AsyncIterator[Typist]:
-    async with player(home, **given) as somebody:
-        await somebody.settled()
-        timed, keyboard = Typist(somebody.app, somebody.pilot), somebody.app.keyboard
-        keyboard.guard, keyboard.clock = InputGuard(), lambda: timed.now
-        keyboard.note_screen()
-        yield timed
 
 
 @pytest.mark.parametrize("gap", [0.05, 0.3])

@@ -5,17 +5,14 @@ import re
 
 import pytest
 
-from engine.checker.liveness.fault_free import play
-from engine.checker.world.transitions import World
 from engine.language.parse.outline import HEADING
-from levels.explain.narrator import Narrator
-from levels.explain.story import Story
-from levels.typed.rulings import read, rule, tidied
+from levels.typed.rulings import rule, tidied
 from tests.levels.typed import treaty
-from tests.levels.typed.samples import NAMES, page_for, text_of
+from tests.levels.typed.samples import NAMES, text_of
 from tests.levels.typed.sentences import Run, assert_is_true
 from tests.levels.typed.service_runs import FIRST_WRITE, FORGETFUL, OVERWRITE, USURPERS, scripted
 from tests.soak import soak_except
+from tests.tui.view.typed.page_debugger_helpers import calm
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
 from tui.view.typed import run
@@ -46,12 +43,6 @@ def helper():
       pass
 '''
 DEEP = "customer, on start():\n" + "".join(f"{' ' * n}if bills:\n" for n in range(1, 21)) + " " * 21 + "pass"
-
-
-def calm(text, level="first-page"):
-    page = page_for(level)
-    program = read(page, tidied(text))
-    return Narrator(page, Story(program, play(World(program.within(page.scored), program.handlers))))
 
 
 def screen(told, number):

@@ -13,13 +13,14 @@ from levels.explain.narrator import Narrator
 from levels.typed.live import attack_film, storm_film
 from levels.typed.quorums import quorums
 from levels.typed.rulings import read, tidied
-from tests.engine.checker.live.test_protocols import FIGURE_8, RAFT, stored_story
+from tests.engine.checker.live.protocols_helpers import FIGURE_8, RAFT, stored_story
 from tests.levels.typed import treaty
 from tests.levels.typed.samples import page_for
 from tests.levels.typed.service_runs import OVERWRITE, USURPERS, scripted
-from tests.levels.typed.test_turning_points import ruling_of
+from tests.levels.typed.turning_points_helpers import ruling_of
 from tests.soak import soak_except
-from tests.tui.view.typed.test_page_debugger import calm
+from tests.tui.view.typed.page_debugger_helpers import calm
+from tests.tui.view.typed.protocol_board_helpers import last_picture, text, voting
 from tui.app.look.theme import NIGHT, Ink
 from tui.capture.film import MAX_FRAMES
 from tui.capture.screenshots import _record_figure_8
@@ -34,29 +35,6 @@ from tui.view.typed.results import narrator_of
 pytestmark = pytest.mark.slow
 
 SIZES = (58, 17), (78, 21), (118, 33)
-VOTING = """\
-city, memory:
-    box = FIRST
-city, on start():
-    send(OTHERS, VOTE, "yes")
-city, on VOTE(word):
-    ADD
-    if TEST:
-        sign()
-"""
-
-
-def text(lines):
-    return "\n".join(plain(each).rstrip() for each in lines)
-
-
-def last_picture(told, width=100):
-    recording = recording_of(told)
-    return text(recording.board().still(recording.frame(told.story.steps[-1]), "", width, UNICODE))
-
-
-def voting(first="set()", add="box.add(sender)", test="len(box) >= 3"):
-    return VOTING.replace("FIRST", first).replace("ADD", add).replace("TEST", test)
 
 
 def test_a_list_is_a_row_of_cells_in_which_a_conflict_and_a_loss_stand_out():

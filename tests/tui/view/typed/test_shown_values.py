@@ -3,8 +3,8 @@
 import pytest
 
 from engine.language.seals import Seal
-from tests.tui.view.typed.test_page_debugger import calm
-from tests.tui.view.typed.test_protocol_board import last_picture, text, voting
+from tests.tui.view.typed.page_debugger_helpers import calm
+from tests.tui.view.typed.protocol_board_helpers import last_picture, text, voting
 from tui.view.draw.glyphs import UNICODE
 from tui.view.draw.lines import plain, width_of
 from tui.view.typed.board.columns import Painter, entry_labels, vote_labels

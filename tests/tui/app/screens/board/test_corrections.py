@@ -4,7 +4,7 @@ import pytest
 
 from levels.game import moves
 from tests.levels.stages import at_stage
-from tests.tui.app.screens.board.test_timely_feedback import show
+from tests.tui.app.screens.board.timely_feedback_helpers import show
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.reference_keys import choose
 

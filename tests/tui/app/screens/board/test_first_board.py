@@ -8,7 +8,7 @@ import pytest
 from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except
 from tests.tui.app.screens.player import PlayScreen, player
-from tests.tui.web.test_buttons import enabled
+from tests.tui.web.buttons_helpers import enabled
 from tui.app.input.keymap import LETTERS
 from tui.app.widgets.regions import PINNED, name_of
 from tui.app.widgets.status import StatusLine

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.levels.game.test_practice import LEVEL, answer
+from tests.levels.game.practice_helpers import LEVEL, answer
 from tests.tui.app.screens.player import player
 from tui.web.page.buttons import buttons_of, disabled_keys
 

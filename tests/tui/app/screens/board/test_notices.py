@@ -5,9 +5,9 @@ from threading import Event
 
 import pytest
 
-from tests.tui.app.screens.board.test_oracle import until
+from tests.tui.app.screens.board.oracle_helpers import until
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.war_room.test_cluster import live
+from tests.tui.app.screens.war_room.cluster_helpers import live
 from tui.app.screens.worker import Wait
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("unpainted")]

@@ -9,7 +9,7 @@ import pytest
 from engine.oracle.agent import Oracle
 from levels.format.load import loads
 from levels.war_room import Setting
-from tests.levels.test_cast_oracle import EVENINGS
+from tests.levels.cast_oracle_helpers import EVENINGS
 from tests.tui.app.screens.player import Player, PlayScreen, player
 from tui.app.screens import loading
 from tui.app.screens.loading import Opening

@@ -13,8 +13,6 @@ from threading import Event, current_thread, main_thread
 from typing import Any
 
 import pytest
-from textual import events
-from textual.keys import _character_to_key
 
 import engine.oracle.agent
 import levels.game.level_cache
@@ -28,7 +26,8 @@ from levels.stage.playable import PlayableStage
 from levels.stage.solution import Solution
 from levels.war_room import Sandbox, Setting
 from tests.sessions import hints_shown
-from tests.tui.app.screens.player import CampaignScreen, Player, PlayScreen, keys, player
+from tests.tui.app.screens.board.oracle_helpers import quick, until
+from tests.tui.app.screens.player import CampaignScreen, Player, PlayScreen, player
 from tui.app.screens import worker
 from tui.app.screens.board.play import WatchScreen
 from tui.app.screens.dialogs import Confirm, Missed, Notice
@@ -73,24 +72,6 @@ def slow(monkeypatch: pytest.MonkeyPatch) -> Iterator[Slow]:
     yield oracle
     oracle.let.set()
     assert not oracle.at_the_screen, "the screen waited for the oracle"
-
-
-async def quick(somebody: Player, text: str) -> None:
-    """Presses keys and waits for the screen, not for the oracle."""
-    for name in keys(text):
-        key = name if len(name) > 1 or name.isalnum() else _character_to_key(name)
-        somebody.app.post_message(events.Key(key, name if len(name) == 1 else None))
-        for _ in range(4):
-            await somebody.pilot._wait_for_screen()
-
-
-async def until(somebody: Player, words: str) -> None:
-    """Until the status line says these words."""
-    for _ in range(200):
-        if words in somebody.sentence:
-            return
-        await somebody.pilot.pause(0.005)
-    raise AssertionError(f"{words!r} was not said, but {somebody.sentence!r}")
 
 
 def at_the_board(somebody: Player) -> bool:

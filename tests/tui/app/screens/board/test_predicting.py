@@ -8,10 +8,10 @@ import pytest
 
 from levels.game.move_rules import Refused
 from levels.game.opening import open_session
-from tests.levels.game.test_predictions import level_of
+from tests.levels.game.predictions_helpers import level_of
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.reference_keys import assert_shows, win_stage
-from tests.tui.app.screens.test_stray_input import typist
+from tests.tui.app.screens.stray_input_helpers import typist
 from tests.tui.keyboard_input import Typed
 from tui.plain.console import Ended
 from tui.plain.game import PlainGame

@@ -7,8 +7,8 @@ import pytest
 from levels.format.campaign import SCRIPTED_LESSON
 from tests.earlier_levels import earlier_pack
 from tests.soak import soak, soak_except
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import Player, player
-from tests.tui.app.screens.test_plain import typed
 from tui.view.board.glossary import SYMBOLS, WORDS
 
 pytestmark = pytest.mark.slow

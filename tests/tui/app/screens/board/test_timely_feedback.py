@@ -14,17 +14,13 @@ from levels.game.session import LevelSession
 from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from tests.levels.stages import at_stage, win
-from tests.tui.app.screens.player import PlayScreen, player
+from tests.tui.app.screens.board.timely_feedback_helpers import show
+from tests.tui.app.screens.player import player
 from tui.plain import Ended, PlainGame
 from tui.view.game_board import board_of
 from tui.web.page.buttons import buttons_of
 
 LEVELS = [level for level in map(shipped().level, shipped().ids) if not level.has_nights]
-
-
-async def show(you, game):
-    await you.app.push_screen(PlayScreen(game))
-    await you.settled()
 
 
 def win_dearly(game):

@@ -8,7 +8,7 @@ import pytest
 from levels.format.campaign import shipped
 from levels.game import moves
 from tests.campaign.plain_player import opened
-from tests.campaign.test_undo import seen
+from tests.campaign.undo_helpers import seen
 from tests.levels.typed.ids import ON_A_BOARD
 from tests.soak import soak_except, times_scale
 from tests.tui.app.screens.hands import ARROWS, routes

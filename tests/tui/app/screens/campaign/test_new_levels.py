@@ -7,7 +7,7 @@ import pytest
 
 from levels.format.campaign import FIRST_LESSON, shipped
 from levels.store.home import Home
-from tests.levels.store.test_home import GO, WON, play
+from tests.levels.store.home_helpers import GO, WON, play
 from tests.soak import soak
 from tests.tui.app.screens.player import CampaignScreen, player
 from tests.tui.app.screens.reference_keys import win_stage

@@ -17,14 +17,15 @@ from levels.format.io.toml_text import toml_text
 from levels.game import moves
 from levels.game.opening import resume
 from levels.typed.attack.words import WITHHELD
-from tests.levels.course.test_attack_marks import HINT, write
-from tests.levels.course.test_format_2 import win_stages
-from tests.levels.course.test_night_marks import TWO_NIGHTS, Course
-from tests.levels.game.test_short_orders import make, write_solution
+from tests.levels.course.attack_marks_helpers import HINT, write
+from tests.levels.course.format_2_helpers import win_stages
+from tests.levels.course.night_marks_helpers import TWO_NIGHTS, Course
+from tests.levels.game.short_orders_helpers import make, write_solution
 from tests.levels.stages import win
 from tests.soak import soak
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed import test_blank_page
+from tests.tui.app.screens.typed.blank_page_helpers import run as run_code
+from tests.tui.app.screens.typed.blank_page_helpers import screen_text as page_text
 from tui.app.screens.typed.dialogs import Victory
 from tui.cli.entry import run
 
@@ -128,9 +129,9 @@ async def test_every_view_shows_the_promised_mark(course, seed):
         while not hasattr(you.screen, "editor"):
             await you.screen.dismiss()
             await you.settled()
-        await test_blank_page.run(you, FIX)
+        await run_code(you, FIX)
         await you.press("" if isinstance(you.screen, Victory) else "enter")
-        shown = stated(test_blank_page.screen_text(you))
+        shown = stated(page_text(you))
     (file := course.folder / "fix.txt").write_text(FIX, "utf-8")
     act(course, RESTART)
     skip = ["hint"] * 3 + ["fix"] if not course.pack.move_hints else []
@@ -231,7 +232,7 @@ async def test_the_attack_board_and_the_editor_dictate_nothing(course):
         seen = ""
         for key in ("enter", "h", "h", "y", "enter"):
             await you.press(key)
-            seen += test_blank_page.screen_text(you)
+            seen += page_text(you)
         assert all(each in seen for each in ("Free hint 1 of 1", "Now fix the code"))
         assert not any(each in seen for each in ("Lose Anna's", "Add a timer"))
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from levels.store.home import Home
-from tests.levels.store.test_home import GO, WON, play
+from tests.levels.store.home_helpers import GO, WON, play
 from tests.tui.app.screens.player import PlayScreen, player
 
 

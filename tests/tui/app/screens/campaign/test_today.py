@@ -8,10 +8,10 @@ import pytest
 from levels.format.campaign import shipped
 from levels.format.exam_file import today_id
 from levels.game.today import today
-from tests.tui.app.screens.board.test_exam import asks
+from tests.tui.app.screens.board.exam_helpers import asks
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import BriefingScreen, CampaignScreen, PlayScreen, player
 from tests.tui.app.screens.reference_keys import choose, win_stage
-from tests.tui.app.screens.test_plain import typed
 from tui.app.screens.friend import ToFriend
 from tui.cli.entry import run
 from tui.view.game_board import board_of

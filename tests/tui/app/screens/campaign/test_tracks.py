@@ -17,7 +17,7 @@ from tests.levels.typed.ids import PAGES
 from tests.paths import BOTH_PATHS
 from tests.released.data import DATA
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import run
+from tests.tui.app.screens.typed.blank_page_helpers import run
 from tests.tui.keyboard_input import Typed
 from tui.capture.screenshots import MemoryHome
 from tui.plain import Ended, PlainGame

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.tui.app.screens.cards.test_tray import digit_of
+from tests.tui.app.screens.cards.tray_helpers import digit_of
 from tests.tui.app.screens.player import player
-from tests.tui.readable.test_evidence import open_stage
+from tests.tui.readable.evidence_helpers import open_stage
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
 

@@ -18,7 +18,7 @@ from tests.paths import BOTH_PATHS
 from tests.soak import scaled
 from tests.tui.app.screens.hands import Mouse, routes
 from tests.tui.app.screens.player import PlayScreen, player
-from tests.tui.readable.test_evidence import open_stage
+from tests.tui.readable.evidence_helpers import open_stage
 from tui.app.input.keymap import scope_commands
 from tui.view.board.description import SELECT_ONLY
 from tui.view.cards.attack import changes_at

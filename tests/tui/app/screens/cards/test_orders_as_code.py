@@ -7,8 +7,8 @@ import pytest
 
 from levels.cards.edits import edit_towards
 from levels.cards.task import RUN
-from tests.levels.game.test_short_orders import make
-from tests.tui.app.screens.cards.test_standing_orders import text
+from tests.levels.game.short_orders_helpers import make
+from tests.tui.app.screens.cards.standing_orders_helpers import text
 from tests.tui.app.screens.player import PlayScreen, player
 from tests.tui.app.screens.reference_keys import win_stage
 from tui.cli.entry import run

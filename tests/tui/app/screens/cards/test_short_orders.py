@@ -3,7 +3,7 @@
 import pytest
 
 from levels.store.progress import Progress
-from tests.levels.game.test_short_orders import write_long_orders
+from tests.levels.game.short_orders_helpers import write_long_orders
 from tests.tui.app.screens.player import player
 from tui.view.campaign import summaries
 

@@ -12,8 +12,8 @@ from tests.levels.stages import at_stage
 from tests.levels.typed.ids import PAGES
 from tests.soak import soak, soak_except
 from tests.tui.app.screens.player import PlayScreen, player
-from tests.tui.app.screens.typed.test_blank_page import open_editor
-from tests.tui.app.screens.typed.test_page_jumps import failure
+from tests.tui.app.screens.typed.blank_page_helpers import open_editor
+from tests.tui.app.screens.typed.page_jumps_helpers import failure
 from tests.tui.snapshots.states import solved
 from tui.view.campaign.cards import main_path
 from tui.view.game_board import board_of

@@ -14,11 +14,12 @@ from levels.game.opening import replay
 from levels.stage.advice.claims import NOT_SHOWN, TOO_EARLY
 from levels.store.transcript import read_transcript
 from tests.campaign.plain_player import opened
+from tests.tui.app.screens.cards.standing_orders_helpers import text
 from tests.tui.app.screens.hands import Mouse
 from tests.tui.app.screens.orders_keys import attack
 from tests.tui.app.screens.player import player
 from tests.tui.app.screens.reference_keys import win_stage
-from tests.tui.readable.test_evidence import run_orders
+from tests.tui.readable.evidence_helpers import run_orders
 from tui.app.screens.board.play import PlayScreen
 from tui.view.cards.listing import place_of
 
@@ -29,10 +30,6 @@ CLERK = HandlerId("server", "PAY")
 
 def cards(you, block=CLERK):
     return [line.card for line in you.session.run.now.orders[block]]
-
-
-def text(you):
-    return " ".join(you.shown().split())
 
 
 async def reach(you, night):

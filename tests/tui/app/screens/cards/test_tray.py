@@ -4,6 +4,7 @@ import pytest
 
 from engine.language.setup import HandlerId
 from tests.levels.stages import at_stage
+from tests.tui.app.screens.cards.tray_helpers import digit_of
 from tests.tui.app.screens.player import PlayScreen, player
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("shared_answers")]
@@ -18,12 +19,6 @@ def cards(you, block):
 async def open_stage(you, id, number):
     await you.app.push_screen(PlayScreen(at_stage(id, number)))
     await you.settled()
-
-
-def digit_of(you, text):
-    [key] = [each.key for each in you.hands.tray.options if each.text.startswith(text)]
-    assert you.says(f"{key} {text}")
-    return key
 
 
 async def test_a_digit_adds_its_card_below_the_cursor_and_is_the_same_in_every_block(tmp_path):

@@ -5,7 +5,6 @@ import io
 import re
 import socket
 from contextlib import asynccontextmanager
-from random import Random
 
 import pytest
 import segno
@@ -14,6 +13,7 @@ from levels.lecture.room.army import Army
 from levels.lecture.room.lecture import GAMES, Lecture, restore
 from levels.lecture.room.room import Room, RoomResult, protocol_picks, rules
 from levels.store.home import Home
+from tests.tui.app.screens.hall.host_helpers import URL, Clock, answer, lecture_at
 from tests.tui.app.screens.player import Player
 from tests.tui.small_pack import PACK
 from tui.app.input.guard import InputGuard
@@ -26,38 +26,6 @@ from tui.cli.hosting import accepted_address
 from tui.view.hall.projector import answered_fractions, page_of, replay_of, timer_of
 from tui.web.phones.address import Address
 from tui.web.phones.demo import Bot
-
-URL = "http://198.51.100.200:8804/#TENT4CMP"
-"""Only ever drawn, never opened."""
-
-
-class Clock:
-    now = 0.0
-
-    def __call__(self) -> float:
-        return self.now
-
-
-def answer(room: Room, share: float = 1.0) -> None:
-    random = Random(0)
-    for token in room.players:
-        if random.random() < share:
-            room.answer(token, room.step, protocol_picks(room, token))
-
-
-def lecture_at(page: str, size: int = 3, phones: int = 6, clock=None) -> Lecture:
-    room = Room(1)
-    room.code = "TENT4CMP"
-    for _ in range(phones):
-        room.join(room.code)
-    lecture = Lecture(room, clock or Clock())
-    if page != "lobby":
-        lecture.explain(size, False)
-    while lecture.page != page:
-        (lecture.end_phase if lecture.playing else lecture.forward)()
-    if lecture.playing:
-        answer(room, 0.6)
-    return lecture
 
 
 @asynccontextmanager

@@ -10,7 +10,7 @@ from levels.format.campaign import shipped
 from levels.game.session import LevelSession
 from levels.typed.attack.dead_ends import DeadEnd, Lookout
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_break_and_fix import on_screen
+from tests.tui.app.screens.typed.break_and_fix_helpers import on_screen
 from tui.plain.attack import PlainAttack
 from tui.plain.console import Console, Ended
 

@@ -3,17 +3,16 @@
 import re
 
 import pytest
-from textual import events
 
 from levels.format.campaign import shipped
 from levels.format.page.page import page_of
-from levels.game import moves
 from levels.store.home import Home
 from tests.levels.typed.ids import PAGES
 from tests.levels.typed.service_runs import ONE_SCRIBE
 from tests.levels.typed.treaty import ALL_TO_ALL, STARTER, TWO_PHASE
 from tests.quick_wins import quick_wins
 from tests.tui.app.screens.player import player
+from tests.tui.app.screens.typed.blank_page_helpers import open_editor, run, screen_text, treaty, type_in
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.typed.blank_page import PageScreen
 
@@ -38,40 +37,6 @@ else:
 refuse()
 \bif vote and len(yes) == 2: sign()"""
 """It has no indentation: the editor supplies that."""
-
-
-async def type_in(you, text):
-    await you.strike(*({"\n": "enter", "\b": "backspace"}.get(each, each) for each in text))
-
-
-async def paste(you, text):
-    await you.strike("ctrl+a")
-    you.app.post_message(events.Paste(text))
-    await you.settled()
-
-
-async def open_editor(you):
-    """Close the task. If the page opens with an attack, win that, and leave out its replay against each fix."""
-    if page_of(you.session.level).target:
-        session = you.session
-        session.play(moves.Write(session.playing.model.reference_texts()[0]))
-        you.app.show_screen(PageScreen(session))
-        await you.settled()
-    if not isinstance(you.screen, PageScreen):
-        await you.press("enter")
-
-
-async def run(you, text):
-    await paste(you, text)
-    await you.press("f2")
-
-
-def screen_text(you):
-    return " ".join(you.shown().replace("│", " ").split())
-
-
-def treaty(home, **options):
-    return player(home, start="treaty", **options)
 
 
 async def test_treaty_is_won_by_keys_and_ends_with_the_players_own_protocol_blocking(tmp_path):

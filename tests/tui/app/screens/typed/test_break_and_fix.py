@@ -6,27 +6,17 @@ from random import Random
 import pytest
 
 from engine.util.grammar import quantity
-from levels.format.campaign import shipped
-from levels.format.page.page import page_of
 from tests.levels.typed.ids import ATTACKS
 from tests.soak import soak_except
 from tests.tui.app.screens.attacker import break_it, make
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import run, screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import run, screen_text
+from tests.tui.app.screens.typed.break_and_fix_helpers import on_screen, page
 from tui.app.screens.campaign.screen import CampaignScreen
 from tui.app.screens.typed.dialogs import Victory
 from tui.app.screens.typed.run import FailureScreen
 
 pytestmark = pytest.mark.slow
-
-
-def page(id):
-    return page_of(shipped().level(id))
-
-
-def on_screen(you, text):
-    """Whether all of a text is shown, perhaps beside a scrollbar."""
-    return " ".join(text.split()) in re.sub(" ?[▁-▇]+", "", screen_text(you))
 
 
 @pytest.mark.parametrize("id", soak_except(ATTACKS, "expired-lease", "signed-update", "bad-sensor"))

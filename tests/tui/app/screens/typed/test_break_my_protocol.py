@@ -14,10 +14,10 @@ from levels.typed.puzzle import typed_puzzle_file
 from tests.levels.typed.samples import NAMES, text_of
 from tests.released.data import DATA
 from tests.soak import soak_except
+from tests.tui.app.screens.friend_helpers import line_in
 from tests.tui.app.screens.orders_keys import attack
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.test_friend import line_in
-from tests.tui.app.screens.test_plain import typed
 
 WRONG = [each for each in NAMES if "-wrong-" in each and not each.startswith(("road", "oral"))]
 WRONG += ["road-wrong-waits-for-all", "road-wrong-promise-in-memory"]

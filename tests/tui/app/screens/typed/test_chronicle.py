@@ -8,7 +8,7 @@ from levels.game.moves import Dispatch, Write
 from levels.game.opening import open_session
 from levels.store.home import Home
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import run, screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import run, screen_text
 
 RAFT = page_of(shipped().level("chronicle")).solutions[0]
 

@@ -5,7 +5,7 @@ import pytest
 from levels.store.home import Home
 from tests.small_pages import STARTER, STARTS_ONCE, blank_page
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import paste, run, screen_text, type_in
+from tests.tui.app.screens.typed.blank_page_helpers import paste, run, screen_text, type_in
 from tui.app.screens.typed.blank_page import PageScreen
 
 pytestmark = pytest.mark.slow

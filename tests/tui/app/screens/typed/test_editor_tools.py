@@ -7,7 +7,7 @@ from textual import events
 
 from levels.typed.task import BlankPage
 from tests.levels.typed.treaty import STARTER
-from tests.tui.app.screens.typed.test_blank_page import screen_text, treaty, type_in
+from tests.tui.app.screens.typed.blank_page_helpers import screen_text, treaty, type_in
 from tui.app.screens.typed.blank_page import PageScreen
 from tui.app.screens.typed.editor import code_check
 

@@ -16,8 +16,8 @@ from tests.levels.typed.ids import PAGES
 from tests.levels.typed.odd_protocols import ONE_SIGNER_TWICE, odd_protocol
 from tests.soak import soak, times_scale
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import open_editor, screen_text
-from tests.tui.app.screens.typed.test_blank_page import run as run_on_screen
+from tests.tui.app.screens.typed.blank_page_helpers import open_editor, screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import run as run_on_screen
 from tui.app.screens.typed.blank_page import PageScreen
 from tui.app.screens.typed.run import FailureScreen
 from tui.app.screens.war_room.typed_cluster import ProtocolClusterScreen

@@ -3,9 +3,10 @@
 import pytest
 
 from tests.levels.typed import treaty
+from tests.tui.app.screens.attacker import break_it
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import paste, run
-from tests.tui.app.screens.typed.test_break_and_fix import break_it, on_screen, page
+from tests.tui.app.screens.typed.blank_page_helpers import paste, run
+from tests.tui.app.screens.typed.break_and_fix_helpers import on_screen, page
 
 pytestmark = pytest.mark.slow
 

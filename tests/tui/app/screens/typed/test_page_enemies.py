@@ -14,7 +14,7 @@ from tests.levels.typed.doorbell import STARTER, doorbell_text
 from tests.levels.typed.enemies import LEVEL, MISSING, NO_DENO, PROVED, REFUTES, TESTED
 from tests.levels.typed.enemies import enemies as enemies
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import screen_text
 from tui.plain.console import Console, Ended
 from tui.plain.page import PlainPage
 

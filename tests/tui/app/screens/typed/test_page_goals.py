@@ -1,7 +1,7 @@
 """A page's goal is shown whole."""
 
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import screen_text
 
 
 async def test_the_longest_goal_is_whole_above_the_editor(tmp_path):

@@ -1,6 +1,5 @@
 """Waiting for the verdicts on a blank page. The checker's answers are scripted."""
 
-from dataclasses import replace
 from threading import Event
 
 import pytest
@@ -9,33 +8,17 @@ from textual import events
 from engine.checker.search.verdicts import Verdict
 from levels.format.load import loads
 from levels.format.page.page import page_of
-from levels.typed import rulings
 from levels.typed.proofs import with_scheme
 from tests.levels.typed.doorbell import doorbell_text
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import paste, run, screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import paste, run, screen_text
+from tests.tui.app.screens.typed.page_verdicts_helpers import answer as answer
 from tui.app.screens.typed.blank_page import PageScreen
 
 pytestmark = pytest.mark.slow
 
 LEVEL = loads(doorbell_text(), "doorbell.toml")
 TESTED = 2, Verdict(True, 0, results=("proved", "tested"), simulated=1_000_000)
-
-
-@pytest.fixture
-def answer(monkeypatch):
-    """Replaces the checker with a function of its limits and options. If that returns None, it is asked."""
-    real = rulings.check
-    monkeypatch.setattr(rulings, "_searched", {})
-
-    def script(function):
-        def check(weathers, orders, limits, options, *rest, **named):
-            usual = replace(options, effort=1)
-            return function(limits, options) or real(weathers, orders, limits, usual, *rest, **named)
-
-        monkeypatch.setattr(rulings, "check", check)
-
-    return script
 
 
 @pytest.mark.soak

@@ -10,7 +10,7 @@ from levels.format.campaign import shipped
 from levels.store.home import Home
 from tests.levels.typed.treaty import LEVEL, NO_DISK, STARTER, TWO_PHASE
 from tests.tui.app.screens.player import Player
-from tests.tui.app.screens.typed.test_blank_page import screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import screen_text
 from tui.app.modes import challenge
 from tui.cli.entry import run
 

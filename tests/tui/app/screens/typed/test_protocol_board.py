@@ -2,10 +2,10 @@
 
 import pytest
 
-from tests.levels.typed.test_turning_points import GOSSIP
+from tests.levels.typed.turning_points_helpers import GOSSIP
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.test_plain import typed
-from tests.tui.app.screens.typed.test_blank_page import run, screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import run, screen_text
 
 pytestmark = pytest.mark.slow
 

@@ -6,9 +6,9 @@ from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from levels.format.tracks import Track
 from tests.tui.app.screens.attacker import break_it
+from tests.tui.app.screens.main_path_helpers import level_of
 from tests.tui.app.screens.player import CampaignScreen, player
-from tests.tui.app.screens.test_main_path import level_of
-from tests.tui.app.screens.typed.test_blank_page import run
+from tests.tui.app.screens.typed.blank_page_helpers import run
 from tui.app.screens.typed.dialogs import Victory
 from tui.view.campaign.navigation import track_ids
 

@@ -9,7 +9,7 @@ from levels.format.page.page import page_of
 from levels.typed.rulings import Ruling
 from tests.levels.typed.service_runs import OVERWRITE, USURPERS, scripted
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import screen_text
 from tui.app.screens.typed.run import FailureScreen
 from tui.view.typed.board.frame import ChartRow, CodeLine, Link, Promise, StateCell
 from tui.web.page.buttons import buttons_of, disabled_keys

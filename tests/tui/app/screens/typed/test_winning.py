@@ -11,8 +11,8 @@ from levels.format.campaign import shipped
 from levels.format.page.page import page_of
 from tests.levels.typed import treaty
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.typed.test_blank_page import paste, run
-from tests.tui.app.screens.typed.test_page_verdicts import answer  # noqa: F401
+from tests.tui.app.screens.typed.blank_page_helpers import paste, run
+from tests.tui.app.screens.typed.page_verdicts_helpers import answer as answer
 from tui.app.screens.dialogs import Notice
 from tui.app.screens.typed.blank_page import PageScreen
 from tui.app.screens.typed.dialogs import Victory
@@ -30,7 +30,7 @@ def only_tested(weathers):
 
 
 @pytest.fixture
-def long_attack(answer):  # noqa: F811
+def long_attack(answer):
     """A first attack finds nothing, and the long one waits for `ends`. Without a `verdict`, it is real."""
 
     class LongAttack:
@@ -106,7 +106,7 @@ async def test_leaving_the_picture_stops_the_attack(tmp_path, long_attack):
 
 
 @pytest.mark.parametrize("id", PAGES)
-async def test_a_win_fits_one_screen_and_its_limits_are_one_key_away(tmp_path, answer, id):  # noqa: F811
+async def test_a_win_fits_one_screen_and_its_limits_are_one_key_away(tmp_path, answer, id):
     page = page_of(shipped().level(id))
     answer(lambda *_: only_tested(len(page.weathers)))
     async with player(tmp_path, start=id) as you:

@@ -5,17 +5,13 @@ import pytest
 from levels.store.transcript import read_transcript
 from levels.war_room import replay_war_room
 from levels.war_room.cluster import moment_of
-from levels.war_room.ready_made import situation
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.test_plain import typed
+from tests.tui.app.screens.war_room.cluster_helpers import live
 from tui.app.input.key_bindings import KeyBindings
 from tui.view.war_room.board import BUTTONS
 
 pytestmark = pytest.mark.slow
-
-
-def live(home, id="raft-cluster"):
-    return player(home, setting=situation(id).setting)
 
 
 async def test_the_minoritys_write_is_overwritten(tmp_path):

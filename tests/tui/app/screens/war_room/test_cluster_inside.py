@@ -11,12 +11,12 @@ from levels.store.transcript import read_transcript
 from levels.war_room import Sandbox, cluster, example, replay_war_room
 from levels.war_room.cluster import is_waiting, moment_of
 from levels.war_room.ready_made import situation
-from tests.levels.war_room.test_cluster import now, wait
+from tests.levels.war_room.cluster_helpers import now, wait
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import Player, player
-from tests.tui.app.screens.test_plain import typed
-from tests.tui.app.screens.war_room.test_cluster import live
-from tests.tui.app.screens.war_room.test_cluster_story import after
-from tests.tui.web.test_buttons import enabled
+from tests.tui.app.screens.war_room.cluster_helpers import live
+from tests.tui.app.screens.war_room.cluster_story_helpers import after
+from tests.tui.web.buttons_helpers import enabled
 from tui.capture.screenshots import split_brain
 from tui.cli import launch
 from tui.cli.commands.replay import moments

@@ -10,22 +10,10 @@ from levels.game.play import play
 from levels.war_room import Sandbox, cluster
 from levels.war_room.cluster import is_waiting, moment_of, next_time
 from levels.war_room.ready_made import situation
-from tests.levels.war_room.test_cluster import now, wait
+from tests.levels.war_room.cluster_helpers import now, wait
+from tests.tui.app.screens.war_room.cluster_story_helpers import after
 from tui.view.draw.lines import wrap
 from tui.view.game_board import board_of
-
-
-def after(id, *actions):
-    """A situation after these actions. A string is a poke, and a number is a wait in milliseconds."""
-    session = Sandbox(situation(id).setting)
-    for action in actions:
-        while is_waiting(session.step.position):
-            session.play(moves.Dispatch())
-        if isinstance(action, int):
-            wait(session, action)
-        else:
-            session.play(moves.Interfere(action))
-    return session
 
 
 def story(session):

@@ -7,13 +7,13 @@ import pytest
 from engine.checker.search.verdicts import Verdict
 from levels.format.campaign import shipped
 from levels.typed.rulings import Ruling
-from tests.engine.checker.live.test_protocols import FIGURE_8, RAFT, stored_story
+from tests.engine.checker.live.protocols_helpers import FIGURE_8, RAFT, stored_story
 from tests.levels.typed import treaty
 from tests.levels.typed.service.samples import text_of
 from tests.levels.typed.service.worlds import PAGE
+from tests.tui.app.screens.plain_helpers import typed
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.test_plain import typed
-from tests.tui.app.screens.typed.test_blank_page import paste, run, screen_text
+from tests.tui.app.screens.typed.blank_page_helpers import paste, run, screen_text
 from tui.app.screens.animator import Animator
 from tui.app.screens.typed.run import FailureScreen
 from tui.view.results.animation import pacing

@@ -12,7 +12,7 @@ from levels.war_room import Sandbox, Setting, initial
 from levels.war_room.form import form
 from tests.engine.protocols.added.first_reply import FIRST_REPLY
 from tests.tui.app.screens.player import player
-from tests.tui.app.screens.war_room.test_war_room import sandbox, to_the_desk
+from tests.tui.app.screens.war_room.war_room_helpers import sandbox, to_the_desk
 from tui.cli.commands.simulate import simulate
 from tui.cli.commands.solve import solve_files
 

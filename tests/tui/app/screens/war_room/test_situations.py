@@ -15,7 +15,7 @@ from levels.store.home import Home
 from levels.war_room import Setting, ready_made
 from tests.soak import soak_except
 from tests.tui.app.screens.player import CampaignScreen, player
-from tests.tui.app.screens.war_room.test_war_room import sandbox
+from tests.tui.app.screens.war_room.war_room_helpers import sandbox
 from tui.app.screens.war_room.form import FormState
 from tui.app.screens.war_room.screen import WarRoomScreen
 from tui.app.screens.war_room.situations import SituationsScreen

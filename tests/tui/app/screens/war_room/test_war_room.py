@@ -8,9 +8,10 @@ import pytest
 from engine.protocols import PROTOCOLS
 from levels.format.load import load
 from levels.stage.snapshot import PropertyStatus
-from levels.war_room import Sandbox, Setting, example
+from levels.war_room import Setting, example
 from tests.soak import soak_except
-from tests.tui.app.screens.player import Player, PlayScreen, player
+from tests.tui.app.screens.player import PlayScreen, player
+from tests.tui.app.screens.war_room.war_room_helpers import sandbox, to_the_desk
 from tui.app.screens.dialogs import Menu
 from tui.app.screens.war_room.screen import WarRoomScreen, Write
 from tui.app.screens.war_room.situations import SituationsScreen
@@ -19,23 +20,6 @@ from tui.view.draw.lines import plain
 from tui.view.results.pages import Typesetter
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("no_campaign")]
-
-
-async def to_the_desk(somebody: Player, protocol: str) -> WarRoomScreen:
-    """Open the war room with a protocol selected, and without a clock."""
-    somebody.app.show_screen(screen := WarRoomScreen())
-    screen._select_protocol(protocol)
-    screen.desk = screen.desk.with_clock(False)
-    await somebody.settled()
-    assert screen.desk.protocol == protocol
-    return screen
-
-
-def sandbox(somebody: Player) -> Sandbox:
-    screen = next(screen for screen in reversed(somebody.app.screen_stack) if hasattr(screen, "session"))
-    session = screen.session
-    assert isinstance(session, Sandbox)
-    return session
 
 
 @pytest.mark.soak

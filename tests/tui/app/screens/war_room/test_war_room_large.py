@@ -10,7 +10,7 @@ from engine.model import eig_tree
 from levels.war_room import example
 from tests.sessions import previewed
 from tests.tui.app.screens.player import Player, PlayScreen, player
-from tests.tui.app.screens.war_room.test_war_room import sandbox
+from tests.tui.app.screens.war_room.war_room_helpers import sandbox
 from tui.app.screens.war_room import form as war_room_changes
 from tui.app.screens.war_room.form import FormState
 from tui.app.screens.war_room.screen import CHECKING, WarRoomScreen

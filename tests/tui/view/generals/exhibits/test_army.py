@@ -3,22 +3,14 @@
 import pytest
 
 from engine.oracle.plans.adversary import conditions_of
-from levels.format import campaign
 from levels.game.moves import Dispatch, Draft
 from levels.game.run_moves import displaced_draft
-from levels.game.session import LevelSession
 from levels.generals.judges.oracle import enemy_of
+from tests.tui.view.generals.exhibits.army_helpers import drafted
 from tests.tui.view.generals.exhibits.look import picture
 from tui.view.board.as_text import panel_lines
 from tui.view.draw.glyphs import ASCII
 from tui.view.game_board import board_of
-
-
-def drafted(level: str, drafts: dict[int, str]) -> LevelSession:
-    session = LevelSession(campaign.shipped().level(level))
-    for place, label in drafts.items():
-        session.play(Draft(place, label))
-    return session
 
 
 def test_a_draft_shows_its_price_but_not_its_result() -> None:

@@ -5,33 +5,17 @@ import pytest
 from engine.model.day import Fault, day
 from levels.format import campaign
 from levels.format.build_model import build
-from levels.format.load import load
 from levels.format.scenario import Scenario
-from levels.game.moves import Dispatch, Draft, NextStage
-from levels.game.session import LevelSession
+from levels.game.moves import Dispatch
 from levels.generals.judges.offices import inject_fault
-from tests.earlier_levels import earlier_file
-from tests.tui.snapshots.states import solved
 from tests.tui.view.generals.exhibits.look import picture
+from tests.tui.view.generals.exhibits.plan_causes_helpers import ROLLOUT, drafted
 from tui.view.board.as_text import body_lines
 from tui.view.draw.glyphs import ASCII
 from tui.view.game_board import board_of
 
 LOST, LATE, CRASH = "a lost letter", "a late letter", "a crash"
 OWN = "each from its own slots"
-ROLLOUT = str(earlier_file("one-administrator"))
-
-
-def drafted(where, drafts):
-    """A game of a level file, or of a shipped level at a stage ("id/2"), with these drafts."""
-    id, _, stage = ("", "", "") if where.endswith(".toml") else where.partition("/")
-    session = LevelSession(campaign.shipped().level(id) if id else load(where))
-    for _ in range(1, int(stage or 1)):
-        solved(session)
-        session.play(NextStage())
-    for place, label in drafts.items():
-        session.play(Draft(place, label))
-    return session
 
 
 @pytest.mark.parametrize(

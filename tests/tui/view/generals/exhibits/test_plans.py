@@ -9,7 +9,7 @@ from levels.game.moves import Dispatch, Draft
 from levels.game.session import LevelSession
 from tests.soak import soak
 from tests.tui.view.generals.exhibits.look import boards, picture
-from tests.tui.view.generals.exhibits.test_plan_causes import ROLLOUT, drafted
+from tests.tui.view.generals.exhibits.plan_causes_helpers import ROLLOUT, drafted
 from tui.view.draw.body import RenderContext
 from tui.view.draw.glyphs import ASCII
 from tui.view.game_board import board_of

@@ -7,8 +7,8 @@ import pytest
 from levels.format import campaign
 from levels.game.moves import Dispatch
 from tests.levels.stages import at_stage
+from tests.tui.view.generals.exhibits.army_helpers import drafted
 from tests.tui.view.generals.exhibits.look import picture
-from tests.tui.view.generals.exhibits.test_army import drafted
 from tui.view.draw.body import RenderContext
 from tui.view.draw.sketch import Sketch
 from tui.view.game_board import board_of

@@ -12,6 +12,7 @@ from levels.generals.tasks.dawn import Dawn
 from levels.stage.playable import PlayableStage
 from levels.stage.snapshot import NOTES, Snapshot
 from tests.sessions import previewed
+from tests.tui.view.generals.panels.general_helpers import L2_LIES, TWINS, army, say
 from tests.tui.view.generals.panels.reading import (
     cells,
     events,
@@ -33,45 +34,6 @@ from tui.view.draw.pair import Pair
 from tui.view.draw.timeline import Timeline
 from tui.view.game_board import board_of
 from tui.view.snapshot_board import board
-
-
-def army(generals: int, traitors: list[int], says: str = "", task: str = "", depth: int = 1) -> str:
-    """A level in which the player is L1, loyal, and sees only what he sees."""
-    goal = 'make = "worlds"' if task else 'keep = "consistency"'
-    cast = "".join(f'[cast."traitor:{t}"]\nsays = [{says}]\n' for t in traitors)
-    return f"""\
-format = 1
-id = "an-army"
-title = "An army"
-source = "slide 15"
-idea = "Both worlds were open."
-theorem = "Indistinguishability"
-[scenario]
-protocol = "oral-messages"
-generals = {generals}
-depth = {depth}
-order = "attack"
-traitors = {traitors}
-{cast}[player]
-role = "general"
-seats = [1]
-sees = "own-view"
-{task}
-[goal]
-{goal}
-[text]
-before = "You are L1."
-won = "So it went."
-"""
-
-
-def say(general: int, heard: list[int], to: int, order: str) -> str:
-    return f'{{ general = {general}, heard = {heard}, to = {to}, order = "{order}" }}'
-
-
-DAWN = '[task]\nkind = "dawn"\ngeneral = 1\n'
-C_LIES = say(0, [], 2, "retreat")
-L2_LIES = say(2, [0], 1, "retreat")
 
 
 def reasons(session: LevelSession) -> list[tuple[str, ...]]:
@@ -182,22 +144,6 @@ def test_two_dawns_put_two_worlds_side_by_side() -> None:
 def unlabelled(made: Board) -> Board:
     """A board without what the level file says of itself."""
     return replace(made, header=replace(made.header, title="", level=""))
-
-
-TWINS = {
-    "three tents": (army(3, [0], C_LIES), army(3, [2], L2_LIES)),
-    "three tents, dawn": (army(3, [0], C_LIES, DAWN), army(3, [2], L2_LIES, DAWN)),
-    "four tents": (army(4, [0], C_LIES), army(4, [2], L2_LIES)),
-    "silence, or a silence passed on": (
-        army(3, [0], say(0, [], 2, "silence")),
-        army(3, [2], L2_LIES),
-    ),
-    "nobody lies, or only to others": (army(4, []), army(4, [2], say(2, [0], 3, "retreat"))),
-    "two rounds of notes": (
-        army(5, [], depth=2),
-        army(5, [3], say(3, [0, 2], 4, "retreat"), depth=2),
-    ),
-}
 
 
 @pytest.mark.parametrize("name", TWINS)

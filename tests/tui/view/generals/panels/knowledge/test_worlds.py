@@ -17,8 +17,8 @@ from engine.protocols import machine
 from tests.engine.oracle.armies import army, two_faced
 from tests.engine.worlds import two
 from tests.sessions import previewed
+from tests.tui.view.generals.panels.general_helpers import TWINS
 from tests.tui.view.generals.panels.reading import of_text, opened, strings
-from tests.tui.view.generals.panels.test_general import TWINS
 from tui.view.board.model import Panel
 from tui.view.draw.body import Prose
 from tui.view.draw.pair import Pair
