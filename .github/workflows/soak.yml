@@ -9,8 +9,6 @@ jobs:
     timeout-minutes: 240
     steps:
       - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0  # Some tests run the earlier releases.
       - uses: actions/setup-python@v7
         with:
           python-version: "3.15"

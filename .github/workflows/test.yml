@@ -14,8 +14,6 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0  # Some tests run the earlier releases.
       - uses: actions/setup-python@v7
         with:
           python-version: "3.15"

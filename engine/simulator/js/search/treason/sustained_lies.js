@@ -136,9 +136,10 @@ export class SustainedLies {
     const silent = this.#following({ level: 0, lies: [] });
     const postpones = (/** @type {Period} */ period) => period.isWasted && period.postponesTimeouts;
     if (silent.isWasted && (postpones(silent) || !this.triesToPostpone)) return silent;
-    const rescue = silent.isWasted
-      ? this.#search(postpones, SUSTAINED_LIES.triesToPostpone)
-      : this.#search((period) => period.isWasted, silent.rescues ? SUSTAINED_LIES.tries : SUSTAINED_LIES.firstTries);
+    const rescue = silent.isWasted ? this.#search(postpones, SUSTAINED_LIES.triesToPostpone) : this.#search(
+      (period) => period.isWasted,
+      silent.rescues ? SUSTAINED_LIES.tries : SUSTAINED_LIES.firstTries,
+    );
     if (rescue) rescue.rescues++;
     return rescue ?? (silent.isWasted ? silent : null);
   }
