@@ -11,16 +11,16 @@ from tui.view.stage.task_view import task_view
 from tui.view.stage.visibility import run_visibility
 
 
-def board(scene: Snapshot) -> Board:
-    if scene.over:
+def board(snapshot: Snapshot) -> Board:
+    if snapshot.over:
         # A claim can end a stage in the middle of a batch, whose choices are then no longer editable.
-        scene = replace(scene, batch=())
-    if isinstance(scene.model, Task):
-        return task_view(scene.model).board(scene, scene.model)
-    assert isinstance(scene.model, Model)
-    if scene.moment is not None:
+        snapshot = replace(snapshot, batch=())
+    if isinstance(snapshot.model, Task):
+        return task_view(snapshot.model).board(snapshot, snapshot.model)
+    assert isinstance(snapshot.model, Model)
+    if snapshot.moment is not None:
         # Imported lazily, because no other board needs Raft.
         from tui.view.war_room.board import board as cluster_board
 
-        return cluster_board(scene, scene.model, scene.moment)
-    return run_board.board(scene, run_visibility(scene, scene.model))
+        return cluster_board(snapshot, snapshot.model, snapshot.moment)
+    return run_board.board(snapshot, run_visibility(snapshot, snapshot.model))

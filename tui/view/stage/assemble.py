@@ -22,7 +22,7 @@ from tui.view.stage.visibility import Visibility
 
 
 def assemble_board(
-    scene: Snapshot,
+    snapshot: Snapshot,
     sight: Visibility | None,
     panels: Sequence[Panel | None],
     status: str,
@@ -36,29 +36,29 @@ def assemble_board(
     A task passes `told` and `clock` for the header, and `shown` as the run for the Messages and Outcome panels
     if it has no `sight`. `closing` is the ID of the panel to show when the stage ends.
     """
-    top = header(scene, sight, told, clock)
-    kept = _with_optional_panels(scene, sight, [panel for panel in panels if panel is not None])
+    top = header(snapshot, sight, told, clock)
+    kept = _with_optional_panels(snapshot, sight, [panel for panel in panels if panel is not None])
     kept += tuple(_overview(sight or shown, kept))
-    if scene.over:
-        status = format_sentence(scene.why) or "The run is over."
-    keys, action = letters(scene.batch), enter_label(scene.batch)
-    if "empty" in scene.moves:
+    if snapshot.over:
+        status = format_sentence(snapshot.why) or "The run is over."
+    keys, action = letters(snapshot.batch), enter_label(snapshot.batch)
+    if "empty" in snapshot.moves:
         keys += (KeyAction("e", "", "old letters", move="empty"),)
-    if isinstance(scene.model, Task):
-        keys += task_view(scene.model).letter_keys(scene.run.now, scene.model)
-        if scene.model.act and scene.batch:
-            action = scene.model.act
+    if isinstance(snapshot.model, Task):
+        keys += task_view(snapshot.model).letter_keys(snapshot.run.now, snapshot.model)
+        if snapshot.model.act and snapshot.batch:
+            action = snapshot.model.act
     return LazyBoard(
         header=top,
         panels=kept,
-        letters=() if scene.over else keys,
-        moves=scene.moves,
+        letters=() if snapshot.over else keys,
+        moves=snapshot.moves,
         # The footer must not offer enter if the move would be refused.
-        act="" if scene.obstacle else action,
+        act="" if snapshot.obstacle else action,
         status=status,
-        closing=closing if scene.over else "",
-        option_text=partial(text_in_batch, scene.model, scene.batch),
-        turn=(scene.number, scene.run.picks),
+        closing=closing if snapshot.over else "",
+        option_text=partial(text_in_batch, snapshot.model, snapshot.batch),
+        turn=(snapshot.number, snapshot.run.picks),
     )
 
 
@@ -112,25 +112,25 @@ _ALIASES = {"fate": "the saboteur"}
 """The same for `you` in `[names]`. Changing it in the file would invalidate saved games."""
 
 
-def header(scene: Snapshot, sight: Visibility | None, told: str = "", clock: str = "") -> Header:
+def header(snapshot: Snapshot, sight: Visibility | None, told: str = "", clock: str = "") -> Header:
     """Build the header. A task passes `told` to replace the cost, and `clock` to replace the round."""
-    par, role = scene.shown_par, _seat(scene, sight)
-    if scene.goal and par == scene.goal.within:
+    par, role = snapshot.shown_par, _seat(snapshot, sight)
+    if snapshot.goal and par == snapshot.goal.within:
         par = None  # Every win matches it.
-    clock, moment = _clock(scene, sight, clock)
+    clock, moment = _clock(snapshot, sight, clock)
     return Header(
-        chapter=scene.chapter,
-        level=scene.id,
-        title=scene.title,
+        chapter=snapshot.chapter,
+        level=snapshot.id,
+        title=snapshot.title,
         seat=f"you: {role}",
         clock=f"{clock}: {moment}" if moment else clock,
-        spent=told or ", ".join(f"{name} {value}" for name, value in costs_so_far(scene)),
+        spent=told or ", ".join(f"{name} {value}" for name, value in costs_so_far(snapshot)),
         par="" if par is None else f"best possible {par}",
         short_par="" if par is None else f"best {par}",
         role=role,
         short_clock=clock,
-        traitor=scene.part.traitor,
-        short_stage=f"stage {scene.number + 1}/{scene.stages}" if scene.stages > 1 else "",
+        traitor=snapshot.part.traitor,
+        short_stage=f"stage {snapshot.number + 1}/{snapshot.stages}" if snapshot.stages > 1 else "",
     )
 
 

@@ -17,39 +17,41 @@ PROMISES_HELP = (
 AT_DAWN = "unknown until dawn"
 
 
-def panel(scene: Snapshot, sight: Visibility | None, facts: Iterable[tuple[str, str]] = ()) -> Panel:
+def panel(snapshot: Snapshot, sight: Visibility | None, facts: Iterable[tuple[str, str]] = ()) -> Panel:
     """Build the panel, with `facts` after the costs."""
     unseen = sight is not None and sight.viewers is not None
-    hidden = unseen and scene.goal is not None and not scene.over and not scene.task
-    holds = None if hidden else scene.holds
-    why = AT_DAWN if hidden else scene.why
+    hidden = unseen and snapshot.goal is not None and not snapshot.over and not snapshot.task
+    holds = None if hidden else snapshot.holds
+    why = AT_DAWN if hidden else snapshot.why
     all_facts = (
-        *_oracle(scene),
-        *costs_so_far(scene),
+        *_oracle(snapshot),
+        *costs_so_far(snapshot),
         *facts,
-        *_inapplicable_properties(scene, sight),
-        *_par_and_bet(scene),
+        *_inapplicable_properties(snapshot, sight),
+        *_par_and_bet(snapshot),
     )
-    if scene.claimed:
+    if snapshot.claimed:
         holds, why = None, ""
-    body = Goal(scene.sentence, holds, why, all_facts, scene.promises, not scene.over, scene.claimed)
-    if scene.goal is None:
+    body = Goal(
+        snapshot.sentence, holds, why, all_facts, snapshot.promises, not snapshot.over, snapshot.claimed
+    )
+    if snapshot.goal is None:
         return Panel("goal", "Guarantees", body, "low", PROMISES_HELP)
     return Panel("goal", "Goal", body, "low", HELP)
 
 
-def costs_so_far(scene: Snapshot) -> tuple[tuple[str, str], ...]:
+def costs_so_far(snapshot: Snapshot) -> tuple[tuple[str, str], ...]:
     """The costs so far, as (measure, amount and limit). Captures are shown as the number left."""
     facts = []
-    for measure, number in scene.spent.items():
-        if measure == "captures" and isinstance(scene.model, Model):
-            limit = scene.model.faults.captures
+    for measure, number in snapshot.spent.items():
+        if measure == "captures" and isinstance(snapshot.model, Model):
+            limit = snapshot.model.faults.captures
             text = str(number) if limit is None else f"{limit - number} of {limit}"
             facts.append(("captures" if limit is None else "captures left", text))
             continue
-        within = scene.goal.within if scene.goal else None
-        if measure == "crashes" and isinstance(scene.model, Model):
-            within = within or scene.model.faults.crashes
+        within = snapshot.goal.within if snapshot.goal else None
+        if measure == "crashes" and isinstance(snapshot.model, Model):
+            within = within or snapshot.model.faults.crashes
         facts.append((measure, str(number) if within is None else f"{number} of {within}"))
     return tuple(facts)
 

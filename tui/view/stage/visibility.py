@@ -327,40 +327,40 @@ def decisions_of(model: Model, now: Any) -> tuple[str, ...]:
     )
 
 
-def drafted_decisions(scene: Snapshot) -> Mapping[int, str]:
+def drafted_decisions(snapshot: Snapshot) -> Mapping[int, str]:
     """Process -> order, for the decisions that the player has drafted."""
     return {
-        choice.subject.process: scene.drafts[place]
-        for place, choice in enumerate(scene.batch)
-        if choice.subject.kind == "decision" and place in scene.drafts
+        choice.subject.process: snapshot.drafts[place]
+        for place, choice in enumerate(snapshot.batch)
+        if choice.subject.kind == "decision" and place in snapshot.drafts
     }
 
 
-def run_visibility(scene: Snapshot, model: Model) -> Visibility:
+def run_visibility(snapshot: Snapshot, model: Model) -> Visibility:
     """What the player may see of a protocol run."""
-    part = scene.part
-    ahead = scene.run if scene.preview is None or part.own_view else scene.preview
+    part = snapshot.part
+    ahead = snapshot.run if snapshot.preview is None or part.own_view else snapshot.preview
     seated = tuple(sorted(entry.process for entry in ahead.journal if entry.kind == "seated"))
     seats = part.seats or seated
     viewers = frozenset(seats) if part.own_view else None
-    decided = decisions_of(model, scene.run.now)
+    decided = decisions_of(model, snapshot.run.now)
     provisional = list(decisions_of(model, ahead.now))
-    for process, order in drafted_decisions(scene).items():
+    for process, order in drafted_decisions(snapshot).items():
         provisional[process] = order
     if viewers is not None:
         decided = tuple(d if p in viewers else "" for p, d in enumerate(decided))
         provisional = [d if p in viewers else "" for p, d in enumerate(provisional)]
-    return Visibility(scene, model, scene.run, ahead, seats, viewers, decided, tuple(provisional))
+    return Visibility(snapshot, model, snapshot.run, ahead, seats, viewers, decided, tuple(provisional))
 
 
-def full_visibility(scene: Snapshot, run: Run[Any]) -> Visibility:
+def full_visibility(snapshot: Snapshot, run: Run[Any]) -> Visibility:
     """All of a finished run that illustrates a task."""
     decided = decisions_of(run.protocol, run.now)
-    return Visibility(scene, run.protocol, run, run, (), None, decided, decided)
+    return Visibility(snapshot, run.protocol, run, run, (), None, decided, decided)
 
 
 def dealt_run_visibility(
-    scene: Snapshot,
+    snapshot: Snapshot,
     dealt: Run[Any],
     general: int,
     viewers: frozenset[int] | None,
@@ -375,7 +375,7 @@ def dealt_run_visibility(
     blank = [""] * model.machine.processes
     blank[general] = decided
     provisional = list(blank)
-    provisional[general] = drafted_decisions(scene).get(general, decided)
+    provisional[general] = drafted_decisions(snapshot).get(general, decided)
     return Visibility(
-        scene, model, dealt, dealt, (general,), viewers, tuple(blank), tuple(provisional), silenced
+        snapshot, model, dealt, dealt, (general,), viewers, tuple(blank), tuple(provisional), silenced
     )

@@ -23,17 +23,17 @@ ChoicePanels = tuple[list[Panel | None], str]
 """The panels for the player's choices, and the status line."""
 
 
-def board(scene: Snapshot, sight: Visibility) -> Board:
-    if not scene.part.role or not (sight.relays_orders or sight.is_two_generals):
-        return generic(scene, sight)
+def board(snapshot: Snapshot, sight: Visibility) -> Board:
+    if not snapshot.part.role or not (sight.relays_orders or sight.is_two_generals):
+        return generic(snapshot, sight)
     kinds = {"seat": seat_panels, "word": message_panels, "fate": delivery_panels, "decision": decision_panels}
-    panels, status = kinds.get(kind(scene), other_panels)(sight)
+    panels, status = kinds.get(kind(snapshot), other_panels)(sight)
     views = [timeline.map_panel(sight), timeline.timeline_panel(sight), log.panel(sight)]
     shown = {panel.id for panel in panels if panel is not None}
-    return assemble_board(scene, sight, [*panels, *views], status, closing="dawn" if "dawn" in shown else "")
+    return assemble_board(snapshot, sight, [*panels, *views], status, closing="dawn" if "dawn" in shown else "")
 
 
-def generic(scene: Snapshot, sight: Visibility) -> Board:
+def generic(snapshot: Snapshot, sight: Visibility) -> Board:
     """The board for any protocol and any role."""
     vote_panel = votes.panel(sight) if sight.viewers is None else own_votes(sight)
     states = process_state.panel(sight)
@@ -47,13 +47,13 @@ def generic(scene: Snapshot, sight: Visibility) -> Board:
         states,
         gate.ladder_panel(sight) if sight.is_two_generals and sight.viewers is None else None,
         valency_panel(sight),
-        goal.panel(scene, sight),
+        goal.panel(snapshot, sight),
         decision.inbox_panel(sight, "more") if sight.seats and sight.relays_orders else None,
         timeline.map_panel(sight),
         timeline.timeline_panel(sight),
         log.panel(sight),
     ]
-    return assemble_board(scene, sight, panels, pending.status(sight))
+    return assemble_board(snapshot, sight, panels, pending.status(sight))
 
 
 def valency_panel(sight: Visibility) -> Panel | None:
@@ -66,11 +66,11 @@ def valency_panel(sight: Visibility) -> Panel | None:
     return valency.panel(sight)
 
 
-def kind(scene: Snapshot) -> str:
+def kind(snapshot: Snapshot) -> str:
     """The kind of the pending choices or, once the run is over, the usual kind for the player's role."""
-    if scene.batch:
-        return scene.batch[0].subject.kind
-    return {"traitor": "word", "city": "fate", "general": "decision"}.get(scene.part.role, "")
+    if snapshot.batch:
+        return snapshot.batch[0].subject.kind
+    return {"traitor": "word", "city": "fate", "general": "decision"}.get(snapshot.part.role, "")
 
 
 def seat_panels(sight: Visibility) -> ChoicePanels:

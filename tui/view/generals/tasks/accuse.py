@@ -37,19 +37,19 @@ NO_VERDICT_STATUS = KeyText("What do your letters prove? {Cycle} marks a general
 _STYLES = {"traitor": "lie", "loyal": "loyal", "cannot tell": "network", "": "plain"}
 
 
-def board(scene: Snapshot, task: Accuse) -> Board:
-    now: AccuseState = scene.run.now
+def board(snapshot: Snapshot, task: Accuse) -> Board:
+    now: AccuseState = snapshot.run.now
     viewers = frozenset((task.general,))
-    sight = dealt_run_visibility(scene, task.dealt, task.general, viewers)
+    sight = dealt_run_visibility(snapshot, task.dealt, task.general, viewers)
     letters = decision.letters_panel(sight, task.general)
     panels = [
         letters and replace(letters, asks=""),
-        _pairs(task) if scene.forecast or now.right else None,
-        _verdicts(scene, task),
-        as_tab(goal.panel(scene, None)),
+        _pairs(task) if snapshot.forecast or now.right else None,
+        _verdicts(snapshot, task),
+        as_tab(goal.panel(snapshot, None)),
         Panel("dawn", "Objections", _objections(task, now), "more", DAWN_HELP),
     ]
-    return assemble_board(scene, sight, panels, task.answer(now) or NO_VERDICT_STATUS)
+    return assemble_board(snapshot, sight, panels, task.answer(now) or NO_VERDICT_STATUS)
 
 
 def _pairs(task: Accuse) -> Panel:
@@ -58,11 +58,11 @@ def _pairs(task: Accuse) -> Panel:
     return Panel("pairs", "Contradictions", body, "more", PAIRS_HELP)
 
 
-def _verdict_rows(scene: Snapshot, task: Accuse) -> tuple[Row, ...]:
-    open_ = bool(scene.batch)
+def _verdict_rows(snapshot: Snapshot, task: Accuse) -> tuple[Row, ...]:
+    open_ = bool(snapshot.batch)
     rows = []
     for place, p in enumerate(task.others):
-        mark = scene.drafts.get(place, "") if open_ else MARKS[task.right[place]]
+        mark = snapshot.drafts.get(place, "") if open_ else MARKS[task.right[place]]
         name = task.protocol.name(p)
         question = f"{name}: do your letters prove that he is a traitor, or that he is loyal?"
         why = f"{name}: {mark}." if mark else question
@@ -70,9 +70,9 @@ def _verdict_rows(scene: Snapshot, task: Accuse) -> tuple[Row, ...]:
     return tuple(rows)
 
 
-def _verdicts(scene: Snapshot, task: Accuse) -> Panel:
+def _verdicts(snapshot: Snapshot, task: Accuse) -> Panel:
     limit = Line(f"At most {number_word(task.most)} of them lie{'s' if task.most == 1 else ''}.", "muted")
-    body = Rows((), _verdict_rows(scene, task), (limit,))
+    body = Rows((), _verdict_rows(snapshot, task), (limit,))
     return Panel("marks", "What you can prove", body, "side", MARKS_HELP, first=True)
 
 

@@ -50,27 +50,27 @@ _ALL_WORLDS = 100
 """More than the number of worlds that the largest army of this task has."""
 
 
-def _preview(scene: Snapshot, task: Blame) -> tuple[Visibility, Run[Configuration]]:
+def _preview(snapshot: Snapshot, task: Blame) -> tuple[Visibility, Run[Configuration]]:
     """What the player sees, and the run that results from the drafts if there are no further lies."""
-    run = task.at(scene.run.now)
-    ahead = run.then(*picks_of(scene.batch, scene.drafts)).finish_honestly()
-    played = replace(scene, model=task.protocol, run=run)
+    run = task.at(snapshot.run.now)
+    ahead = run.then(*picks_of(snapshot.batch, snapshot.drafts)).finish_honestly()
+    played = replace(snapshot, model=task.protocol, run=run)
     blank = ("",) * task.protocol.machine.processes
     return Visibility(played, task.protocol, run, ahead, tuple(sorted(task.seats)), None, blank, blank), ahead
 
 
-def board(scene: Snapshot, task: Blame) -> Board:
-    sight, ahead = _preview(scene, task)
+def board(snapshot: Snapshot, task: Blame) -> Board:
+    sight, ahead = _preview(snapshot, task)
     panels = [
         outbox.panel(sight, votes=False),
-        *(_lieutenants(task, ahead) if scene.forecast or scene.run.over else ()),
-        as_tab(goal.panel(scene, None)),
+        *(_lieutenants(task, ahead) if snapshot.forecast or snapshot.run.over else ()),
+        as_tab(goal.panel(snapshot, None)),
         timeline.map_panel(sight),
         timeline.timeline_panel(sight),
         log.panel(sight),
     ]
     return assemble_board(
-        scene, sight, panels, outbox.status(sight), closing="suspects" if _too_many_lieutenants(task) else ""
+        snapshot, sight, panels, outbox.status(sight), closing="suspects" if _too_many_lieutenants(task) else ""
     )
 
 

@@ -36,61 +36,61 @@ ALONE = "Pick the order that is right no matter who lied."
 ANY_DECISION = "Attack or retreat? At dawn you will see who lied."
 
 
-def board(scene: Snapshot, task: Dawn) -> Board:
-    now: DawnState = scene.run.now
-    decided = now.decided[-1] if scene.over and now.decided else ""
-    sight = dealt_run_visibility(scene, task.dealt, task.general, frozenset((task.general,)), decided)
-    night = f"{len(now.decided) + (not scene.over)} of {task.nights}"
+def board(snapshot: Snapshot, task: Dawn) -> Board:
+    now: DawnState = snapshot.run.now
+    decided = now.decided[-1] if snapshot.over and now.decided else ""
+    sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)), decided)
+    night = f"{len(now.decided) + (not snapshot.over)} of {task.nights}"
     facts = (("night", night), ("default", shown(sight.default(task.general))))
     if question := task.question(now):
         asking = [
             p and (replace(p, title="Your count", help=_HELP_COUNT) if p.id == "decision" else p)
-            for p in _panels_without_votes(scene, task, sight)
+            for p in _panels_without_votes(snapshot, task, sight)
         ]
-        return assemble_board(scene, sight, asking, question)
+        return assemble_board(snapshot, sight, asking, question)
     if task.safe:
-        clock = f"try {len(now.decided) + (not scene.over)}" if now.decided else ""
+        clock = f"try {len(now.decided) + (not snapshot.over)}" if now.decided else ""
         return assemble_board(
-            scene, sight, _panels_without_votes(scene, task, sight), _status(task, now), clock=clock
+            snapshot, sight, _panels_without_votes(snapshot, task, sight), _status(task, now), clock=clock
         )
     met = f"worlds seen {len(task.met(now))} of {task.enough}"
-    assemble = partial(assemble_board, scene, sight, told=met, clock=f"try {night}", closing="worlds")
+    assemble = partial(assemble_board, snapshot, sight, told=met, clock=f"try {night}", closing="worlds")
     voted = votes.own(sight, task.general)
     if voted is None:
         # Without votes there is no argument for either decision, and the worlds are too long to fit beside it.
-        return assemble(_panels_without_votes(scene, task, sight), _status(task, now))
+        return assemble(_panels_without_votes(snapshot, task, sight), _status(task, now))
     panels = [
         decision.letters_panel(sight, task.general),
         voted,
         decision.notes_panel(sight),
         _decision(task, now, sight),
-        as_tab(goal.panel(scene, sight, facts)),
+        as_tab(goal.panel(snapshot, sight, facts)),
         panel(task, now),
         timeline.map_panel(sight),
         timeline.timeline_panel(sight),
         log.panel(sight, _nights(task, now)),
     ]
     status = ANY_DECISION
-    if now.decided and not scene.drafts:
+    if now.decided and not snapshot.drafts:
         status = revealed(task, now.decided[-1], now.met[-1])
-        if now.met.count(now.met[-1]) > 1 and not scene.over:
+        if now.met.count(now.met[-1]) > 1 and not snapshot.over:
             status = f"Same decision, same world. {status}"
-        if not scene.over:
+        if not snapshot.over:
             status += " Decide again."
         # Focus the world that was just revealed.
         panels = [p and replace(p, first=p.id == "worlds") for p in panels]
     return assemble(panels, status)
 
 
-def _panels_without_votes(scene: Snapshot, task: Dawn, sight: Visibility) -> list[Panel | None]:
+def _panels_without_votes(snapshot: Snapshot, task: Dawn, sight: Visibility) -> list[Panel | None]:
     """The panels without votes and reasons, which would give away the answer for the goal "safe"."""
-    now: DawnState = scene.run.now
+    now: DawnState = snapshot.run.now
     lines = [Line(text) for text in _revealed_worlds(task, now)]
     dawn = Prose(tuple(lines) or (Line(ALONE, "muted"),))
     return [
         decision.letters_panel(sight, task.general),
         _decision(task, now, sight),
-        as_tab(goal.panel(scene, sight)),
+        as_tab(goal.panel(snapshot, sight)),
         Panel("dawn", "Dawn", dawn, "low", HELP_ALONE),
         panel(task, now),
         timeline.map_panel(sight),

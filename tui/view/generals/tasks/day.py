@@ -45,14 +45,14 @@ STATUS = KeyText("Choose where things go wrong. {Act} plays out the day.")
 FAULTS = {"delay": "Delays", "capture": "Captures", "crash": "Crashes"}
 
 
-def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
-    seen = VisibleDay(scene, task)
+def board(snapshot: Snapshot, task: FaultInjectionTask) -> Board:
+    seen = VisibleDay(snapshot, task)
     now, repeat = seen.now, seen.repeat
     if not seen.revealed:
-        scene = replace(scene, why="the day is not over")
+        snapshot = replace(snapshot, why="the day is not over")
     # Until the ending is revealed, only the Messages panel goes beyond the start of the day.
     day = seen.day if seen.revealed else seen.morning
-    sight = _sight(scene, seen, day)
+    sight = _sight(snapshot, seen, day)
     left = task.left(now)
     spent = {SPENT[kind]: f"{most - left[kind]} of {most}" for kind, most in task.allowed.items()}
     letters, held = _letters(seen), _preferences_panel(sight, day, seen.revealed)
@@ -63,24 +63,26 @@ def board(scene: Snapshot, task: FaultInjectionTask) -> Board:
     panels = [
         letters,
         facts,
-        as_tab(goal.panel(replace(scene, spent={}), None, spent.items())),
+        as_tab(goal.panel(replace(snapshot, spent={}), None, spent.items())),
         timeline.timeline_panel(sight),
         log.panel(sight, again),
     ]
     told = join_names([f"{name} {count}" for name, count in spent.items()])
-    built = assemble_board(scene, None, panels, ENDLESS if repeat else STATUS, told=told, shown=sight)
+    built = assemble_board(snapshot, None, panels, ENDLESS if repeat else STATUS, told=told, shown=sight)
     short = ", ".join(f"{SPENT[kind]} {most - left[kind]}/{most}" for kind, most in task.allowed.items())
     built = replace(built, header=replace(built.header, short_spent=short))
     if seen.revealed:
         return built
-    sent = messages.panel(_sight(scene, seen, seen.letters))
+    sent = messages.panel(_sight(snapshot, seen, seen.letters))
     return replace(built, panels=tuple(sent if p.id == sent.id else p for p in built.panels), describe=())
 
 
-def _sight(scene: Snapshot, seen: VisibleDay, day: FaultSchedule) -> Visibility:
+def _sight(snapshot: Snapshot, seen: VisibleDay, day: FaultSchedule) -> Visibility:
     decided = tuple(str(order or "") for order in day.run.now.decisions)
     wording = {line.message.payload: seen.narrator.texts[line.number] for line in seen.day.lines}
-    return Visibility(scene, seen.task.protocol, day.run, day.run, (), None, decided, decided, wording=wording)
+    return Visibility(
+        snapshot, seen.task.protocol, day.run, day.run, (), None, decided, decided, wording=wording
+    )
 
 
 def letter_keys(now: DayState, task: FaultInjectionTask) -> tuple[KeyAction, ...]:

@@ -35,21 +35,21 @@ ANSWER_HELP = KeyText(
 ANSWERS_HELP = "Your answers, the right ones, and why they are right."
 
 
-def board(scene: Snapshot, task: Exam) -> Board:
-    now: ExamState = scene.run.now
+def board(snapshot: Snapshot, task: Exam) -> Board:
+    now: ExamState = snapshot.run.now
     done, all_ = len(now.handed), len(task.questions)
     told = f"{task.score(now)} right so far" if done else ""
-    if done == all_ or not scene.batch:
+    if done == all_ or not snapshot.batch:
         review = Prose(tuple(review_lines(task.answered(now))))
         panels = [Panel("answers", "Your answers", review, "main", ANSWERS_HELP, first=True)]
-        return assemble_board(scene, None, panels, "", f"{task.score(now)} of {all_} right")
+        return assemble_board(snapshot, None, panels, "", f"{task.score(now)} of {all_} right")
     question = task.questions[done]
     panels = [
         Panel("question", question.title, _question_body(question), "main", QUESTION_HELP, asks=question.asked),
-        Panel("answer", "Your answer", _answer(question, scene.drafts), "low", ANSWER_HELP, first=True),
+        Panel("answer", "Your answer", _answer(question, snapshot.drafts), "low", ANSWER_HELP, first=True),
     ]
     return assemble_board(
-        scene, None, panels, _status(question, scene.drafts), told, f"question {done + 1} of {all_}"
+        snapshot, None, panels, _status(question, snapshot.drafts), told, f"question {done + 1} of {all_}"
     )
 
 

@@ -30,25 +30,25 @@ ANSWER_HELP = KeyText(
 ANSWERS_HELP = "Your answers, what the letters prove, and why."
 
 
-def board(scene: Snapshot, task: Inbox) -> Board:
-    sight = dealt_run_visibility(scene, task.dealt, task.general, frozenset((task.general,)))
-    if not scene.batch:
-        review = Prose(tuple(review_lines(task.answered(scene.run.now))))
+def board(snapshot: Snapshot, task: Inbox) -> Board:
+    sight = dealt_run_visibility(snapshot, task.dealt, task.general, frozenset((task.general,)))
+    if not snapshot.batch:
+        review = Prose(tuple(review_lines(task.answered(snapshot.run.now))))
         last = Panel("answers", "Your answers", review, "low", ANSWERS_HELP, first=True)
-        return assemble_board(scene, sight, [received_letters.letters_panel(sight, task.general), last], "")
-    answer = Panel("answer", "Your answer", _answer(scene, task), "low", ANSWER_HELP, first=True)
-    missing = len(scene.batch) - len(scene.drafts)
+        return assemble_board(snapshot, sight, [received_letters.letters_panel(sight, task.general), last], "")
+    answer = Panel("answer", "Your answer", _answer(snapshot, task), "low", ANSWER_HELP, first=True)
+    missing = len(snapshot.batch) - len(snapshot.drafts)
     status = "Decide, and name a liar." if missing else "Submit when you are sure: you get one try."
     letters = received_letters.letters_panel(sight, task.general)
-    return assemble_board(scene, sight, [letters and replace(letters, asks=""), answer], status)
+    return assemble_board(snapshot, sight, [letters and replace(letters, asks=""), answer], status)
 
 
-def _answer(scene: Snapshot, task: Inbox) -> Rows:
-    decision, liar = scene.batch
-    selected = scene.drafts.get(0, "")
+def _answer(snapshot: Snapshot, task: Inbox) -> Rows:
+    decision, liar = snapshot.batch
+    selected = snapshot.drafts.get(0, "")
     labels = decision.labels
     rows = [option_row((shown(each),), 0, selected, labels, each) for each in labels]
-    named = scene.drafts.get(1, "")
+    named = snapshot.drafts.get(1, "")
     options = liar.labels
     rows.append(Row(("The liar", named or "?"), place=1, value=named, shows=1, options=options, state="open"))
     most, of = number_word(task.given.most), number_word(task.given.generals)

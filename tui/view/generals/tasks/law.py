@@ -101,14 +101,14 @@ class LawDraft:
         return bool(self.scene.batch) and not self.scene.over
 
 
-def draft(scene: Snapshot, task: LawDesign) -> LawDraft:
-    now: LawState = scene.run.now
-    if not scene.batch:
+def draft(snapshot: Snapshot, task: LawDesign) -> LawDraft:
+    now: LawState = snapshot.run.now
+    if not snapshot.batch:
         last = now.struck[-1] if now.struck else LawWorld(0, ATTACK, ATTACK)
-        return LawDraft(task, scene, now.law, last)
-    labels = [c.option(scene.drafts.get(p)).label for p, c in enumerate(scene.batch)]
+        return LawDraft(task, snapshot, now.law, last)
+    labels = [c.option(snapshot.drafts.get(p)).label for p, c in enumerate(snapshot.batch)]
     world = LawWorld(NAMES.index(labels[CELLS]), labels[CELLS + 1], labels[CELLS + 2])
-    return LawDraft(task, scene, tuple(labels[:CELLS]), world)
+    return LawDraft(task, snapshot, tuple(labels[:CELLS]), world)
 
 
 def status(drawn: LawDraft) -> str:
@@ -233,21 +233,21 @@ def short(world: LawWorld) -> str:
     return f"C orders {first}, and the traitor {NAMES[world.traitor]} reports {second}"
 
 
-def strikes(scene: Snapshot) -> list[tuple[LawWorld, Law, int]]:
+def strikes(snapshot: Snapshot) -> list[tuple[LawWorld, Law, int]]:
     """The strikes so far: the world, the law that it broke, and the number of laws that it newly broke."""
     found = []
     before = 0
-    for at in scene.run.configurations:
+    for at in snapshot.run.configurations:
         if len(at.struck) > before:
             found.append((at.struck[-1], at.law, at.fell[-1]))
             before = len(at.struck)
     return found
 
 
-def _events(scene: Snapshot) -> list[Event]:
+def _events(snapshot: Snapshot) -> list[Event]:
     return [
         Event(f"World {number}", f"{short(world)}. {fell} laws fell.", True)
-        for number, (world, _, fell) in enumerate(strikes(scene), 1)
+        for number, (world, _, fell) in enumerate(strikes(snapshot), 1)
     ]
 
 
@@ -265,25 +265,25 @@ def world_run(world: LawWorld) -> Run[Configuration]:
     return play(model, {"traitor": Script.of(says)})
 
 
-def board(scene: Snapshot, task: LawDesign) -> Board:
-    drawn = draft(scene, task)
+def board(snapshot: Snapshot, task: LawDesign) -> Board:
+    drawn = draft(snapshot, task)
     world = drawn.earlier or drawn.world
     run = world_run(world)
     deeds = (world.first, drawn.law[world.seen(1)], drawn.law[world.seen(2)])
     known = drawn.revealed or drawn.earlier
     decided = tuple(deed if known and p != world.traitor else "" for p, deed in enumerate(deeds))
-    sight = Visibility(scene, run.protocol, run, run, (), None, decided, decided)
+    sight = Visibility(snapshot, run.protocol, run, run, (), None, decided, decided)
     left = ("standing", f"{drawn.left} of 256")
     panels = [
         panel(drawn),
         world_panel(drawn),
         eliminated_panel(drawn),
-        as_tab(goal.panel(scene, None, (left,))),
+        as_tab(goal.panel(snapshot, None, (left,))),
         timeline.map_panel(sight, rounds=(1, 2)),
         timeline.timeline_panel(sight),
-        log.of(_events(scene)),
+        log.of(_events(snapshot)),
     ]
-    return assemble_board(scene, None, panels, status(drawn), told=f"worlds {len(drawn.now.struck)}")
+    return assemble_board(snapshot, None, panels, status(drawn), told=f"worlds {len(drawn.now.struck)}")
 
 
 def build_scene(snapshot: Snapshot, task: LawDesign) -> Scene:

@@ -23,9 +23,8 @@ from tui.view.draw.lines import Line, Tone
 from tui.view.draw.rows import Rows
 from tui.view.generals.judges import judge_view, known_facts
 from tui.view.generals.panels import log, timeline, votes
-from tui.view.generals.plans import army, post
+from tui.view.generals.plans import army, post, roads
 from tui.view.generals.plans import bands as plan_bands
-from tui.view.generals.plans import roads as two_generals
 from tui.view.generals.plans.draft import Draft
 from tui.view.generals.plans.road_loads import loads_of
 from tui.view.stage import goal
@@ -54,25 +53,25 @@ EVENING_SPACE = {"votes": (40, 8), "chronicle": (60, 5)}
 _TRIES_BEFORE_DOUBT: Final = 3
 
 
-def board(scene: Snapshot, task: Plan) -> Board:
-    now: PlanState = scene.run.now
-    current = task.picks_of(scene.drafts if scene.batch else {}, now)
+def board(snapshot: Snapshot, task: Plan) -> Board:
+    now: PlanState = snapshot.run.now
+    current = task.picks_of(snapshot.drafts if snapshot.batch else {}, now)
     submitted = bool(now.handed) and current == now.handed[-1]
-    live = task.previews(scene.forecast)
+    live = task.previews(snapshot.forecast)
     outcome = task.outcome(current) if live or submitted else None
     run = None if outcome is None else task.example(current)
     result, roads = _outcome_panel(task, outcome, submitted), _roads(task, current)
-    if scene.claimed:
+    if snapshot.claimed:
         result = replace(result, title="Outcome", body=Prose((Line("No plan reaches this goal.", "loyal"),)))
-    knobs = _knobs(scene, task, current)
-    if outcome is not None and outcome.holds and not scene.over:
-        scene = replace(scene, why=f"{task.judge_.verdicts[True]}, so submit it")
+    knobs = _knobs(snapshot, task, current)
+    if outcome is not None and outcome.holds and not snapshot.over:
+        snapshot = replace(snapshot, why=f"{task.judge_.verdicts[True]}, so submit it")
     # Where a wrong plan costs a star, the last run stays in view as evidence.
     recalled = outcome is None and task.terms.strict
     if recalled and now.handed:
         run = task.example(now.handed[-1])
     blank = run is None and not (recalled and not now.handed)
-    sample = {panel.id: panel for panel in _sample_run_panels(scene, task, run, blank)}
+    sample = {panel.id: panel for panel in _sample_run_panels(snapshot, task, run, blank)}
     tried = _attempts_panel(task, now, current) if task.judge_.listed else None
     vote_panel = sample.pop("votes", None) if _shows_votes(task) and roads is None else None
     if vote_panel is not None and recalled:
@@ -82,7 +81,7 @@ def board(scene: Snapshot, task: Plan) -> Board:
         # The votes explain a live result, and are then more useful than the empty list of failed plans.
         vote_panel = replace(vote_panel, slot="low", plans=_space(task))
         tried = tried and (tried if task.terms.strict else as_tab(tried))
-    cost, scene = _cost(scene, task), replace(scene, spent={})
+    cost, snapshot = _cost(snapshot, task), replace(snapshot, spent={})
     panels = [
         knobs,
         roads,
@@ -90,18 +89,18 @@ def board(scene: Snapshot, task: Plan) -> Board:
         vote_panel,
         tried,
         _growth(task, current),
-        as_tab(goal.panel(scene, None, [("cost", cost)] if cost else ())),
+        as_tab(goal.panel(snapshot, None, [("cost", cost)] if cost else ())),
         *sample.values(),
     ]
-    status = _status(task, outcome, scene.over, scene.terms, live)
-    return assemble_board(scene, None, panels, status, told=cost and f"uses {cost}")
+    status = _status(task, outcome, snapshot.over, snapshot.terms, live)
+    return assemble_board(snapshot, None, panels, status, told=cost and f"uses {cost}")
 
 
 def build_scene(snapshot: Snapshot, task: Plan) -> Scene:
     """The judge's own picture if the knobs fit it, or else one that suits the protocol."""
     draft = Draft(snapshot)
     own = judge_view(task.judge_).build(draft)
-    view = own or two_generals.build(draft) or army.build(draft) or post.build(draft)
+    view = own or roads.build(draft) or army.build(draft) or post.build(draft)
     scene = scene_of(view, headline=view.headline, cause=view.cause, story=view.story, covers=view.covers)
     nudge = task.stage.text and task.stage.text.lost
     if task.stage.goal.expect == "impossible" and len(set(snapshot.run.now.handed)) >= _TRIES_BEFORE_DOUBT:
@@ -113,8 +112,8 @@ def build_scene(snapshot: Snapshot, task: Plan) -> Scene:
     )
 
 
-def _knobs(scene: Snapshot, task: Plan, current: tuple[int, ...]) -> Panel:
-    open_ = bool(scene.batch)
+def _knobs(snapshot: Snapshot, task: Plan, current: tuple[int, ...]) -> Panel:
+    open_ = bool(snapshot.batch)
     labels = tuple(knob.labels[pick] for knob, pick in zip(task.knobs, current, strict=True))
     drawn = judge_view(task.judge_).knobs(task.judge_, labels, open_)
     if drawn is not None:
@@ -167,11 +166,11 @@ def _growth(task: Plan, current: tuple[int, ...]) -> Panel | None:
     )
 
 
-def _cost(scene: Snapshot, task: Plan) -> str:
+def _cost(snapshot: Snapshot, task: Plan) -> str:
     """The plan's cost and budget, as in "85 of 300 gold"; "" if the cost is hidden or there is none."""
-    if not scene.spent:
+    if not snapshot.spent:
         return ""
-    cost, purse = sum(scene.spent.values()), task.terms.purse
+    cost, purse = sum(snapshot.spent.values()), task.terms.purse
     unit = task.terms.unit
     return f"{cost:,} of {amount(purse, unit)}" if isinstance(purse, int) else amount(cost, unit)
 
@@ -218,7 +217,7 @@ def _attempts_panel(task: Plan, now: PlanState, current: tuple[int, ...]) -> Pan
     return Panel("tried", "Tried", body, "low", TRIED_HELP, plans=TRIED_SPACE)
 
 
-def _sample_run_panels(scene: Snapshot, task: Plan, run: Run[Any] | None, blank: bool) -> Iterable[Panel]:
+def _sample_run_panels(snapshot: Snapshot, task: Plan, run: Run[Any] | None, blank: bool) -> Iterable[Panel]:
     """The panels for a run, by default that of the initial plan. If `blank`, they only keep their places."""
     try:
         run = run or task.judge_.baseline_run(task.setting(task.start))
@@ -226,7 +225,7 @@ def _sample_run_panels(scene: Snapshot, task: Plan, run: Run[Any] | None, blank:
         return ()
     if run is None:
         return ()
-    panels = _run_panels(scene, task, run)
+    panels = _run_panels(snapshot, task, run)
     if blank:
         panels = [replace(panel, body=Prose((Line(NO_RUN, "muted"),))) for panel in panels]
     # Not all protocols have votes, and changing a knob must not add or remove a panel.
@@ -234,8 +233,8 @@ def _sample_run_panels(scene: Snapshot, task: Plan, run: Run[Any] | None, blank:
     return [panel for panel in panels if fixed or panel.id != "votes"]
 
 
-def _run_panels(scene: Snapshot, task: Plan, run: Run[Any]) -> list[Panel]:
-    sight = replace(full_visibility(scene, run), wording=judge_view(task.judge_).wording(run))
+def _run_panels(snapshot: Snapshot, task: Plan, run: Run[Any]) -> list[Panel]:
+    sight = replace(full_visibility(snapshot, run), wording=judge_view(task.judge_).wording(run))
     panels = [votes.panel(sight), timeline.map_panel(sight), timeline.timeline_panel(sight), log.panel(sight)]
     # Against random losses there is no attack to replay, while the picture may show a bad evening.
     which = "if none is caught" if "loss" in task.setting(task.start).enemy else "in a sample run"

@@ -31,17 +31,17 @@ CARD_WIDTH = 16
 """The width of a letter, with the gap beside it."""
 
 
-def board(scene: Snapshot, task: Prove) -> Board:
-    now: ProveState = scene.run.now
-    letters = Rows(("", "order", "sealed by", "day"), _rows(scene, task))
+def board(snapshot: Snapshot, task: Prove) -> Board:
+    now: ProveState = snapshot.run.now
+    letters = Rows(("", "order", "sealed by", "day"), _rows(snapshot, task))
     tried = tuple(line for picks in reversed(now.handed) for line in _rejection(task, picks))
     replies = Prose(tried or (Line("You have not shown him anything yet.", "muted"),))
     panels = [
         Panel("letters", "Your letters: lay two on the table", letters, "main", _HELP, first=True),
         Panel("shown", "What the stranger says", replies, "low", _REPLIES_HELP),
-        as_tab(goal.panel(scene, None)),
+        as_tab(goal.panel(snapshot, None)),
     ]
-    seen = replace(scene, part=replace(scene.part, words=f"{task.machine.names[task.general]}, loyal"))
+    seen = replace(snapshot, part=replace(snapshot.part, words=f"{task.machine.names[task.general]}, loyal"))
     return assemble_board(seen, None, panels, task.answer(now) or _STATUS)
 
 
@@ -54,12 +54,14 @@ def _rejection(task: Prove, picks: tuple[int, ...]) -> tuple[Line, ...]:
     return Line(f"{named}:"), Line(f"  {task.refutation(picks)}", "muted")
 
 
-def _rows(scene: Snapshot, task: Prove) -> tuple[Row, ...]:
+def _rows(snapshot: Snapshot, task: Prove) -> tuple[Row, ...]:
     rows = []
     for place, card in enumerate(task.cards):
-        tick = scene.drafts.get(place, TICKS[0]) if scene.batch else TICKS[task.right[place]]
+        tick = snapshot.drafts.get(place, TICKS[0]) if snapshot.batch else TICKS[task.right[place]]
         cells = ("[x]" if tick == TICKS[1] else "[ ]", shown(card.written), task.signers(card), task.when(card))
-        rows.append(choice_row(cells, place, tick, TICKS, f"{task.words(card)}.", bool(scene.batch), shows=0))
+        rows.append(
+            choice_row(cells, place, tick, TICKS, f"{task.words(card)}.", bool(snapshot.batch), shows=0)
+        )
     return tuple(rows)
 
 

@@ -38,16 +38,16 @@ STRATEGY_COUNT: Final = 5
 _TICKS: Final = 5
 
 
-def board(scene: Snapshot, task: MiningRace) -> Board:
-    now: RaceState = scene.run.now
+def board(snapshot: Snapshot, task: MiningRace) -> Board:
+    now: RaceState = snapshot.run.now
     over = task.at(now).over
     panels = [
-        _chains(scene, task),
+        _chains(snapshot, task),
         _strategies(task, now if over and task.is_last_night(now) else None),
-        as_tab(goal.panel(scene, None)),
+        as_tab(goal.panel(snapshot, None)),
     ]
     status = _result(task, now) if over else _standings(task.race(now))
-    return assemble_board(scene, None, panels, status, closing="habits")
+    return assemble_board(snapshot, None, panels, status, closing="habits")
 
 
 def _standings(race: Race) -> str:
@@ -93,8 +93,8 @@ def _result(task: MiningRace, now: RaceState) -> str:
     return f"A thief who quits when {quantity(behind, 'block')} behind {does} {abs(gold):.1f} gold on average."
 
 
-def _chains(scene: Snapshot, task: MiningRace) -> Panel:
-    now = task.race(scene.run.now)
+def _chains(snapshot: Snapshot, task: MiningRace) -> Panel:
+    now = task.race(snapshot.run.now)
     blocks = [" ".join(f"{block:>2}" for block in range(1, size + 1)) for size in (now.public, now.secret)]
     if now.public >= task.machine.confirmations:
         goods = "You have the goods. Now overtake the public chain."
@@ -105,20 +105,22 @@ def _chains(scene: Snapshot, task: MiningRace) -> Panel:
         Line(f"yours        {blocks[1]}", "gold"),
         Line(""),
         Line(goods, "muted"),
-        *(Line(text) for text in (_ledger(task, scene.run.now), _odds(task, scene.run.now)) if text),
+        *(Line(text) for text in (_ledger(task, snapshot.run.now), _odds(task, snapshot.run.now)) if text),
         Line(""),
     )
     return Panel(
-        "chains", "Two chains", Rows((), _options(scene), above), "main", HELP, first=True, plans=(38, 12)
+        "chains", "Two chains", Rows((), _options(snapshot), above), "main", HELP, first=True, plans=(38, 12)
     )
 
 
-def _options(scene: Snapshot) -> tuple[Row, ...]:
+def _options(snapshot: Snapshot) -> tuple[Row, ...]:
     rows = []
-    for place, choice in enumerate(scene.batch):
+    for place, choice in enumerate(snapshot.batch):
         labels = choice.labels
         for label in labels:
-            row = option_row((label,), place, scene.drafts.get(place, ""), labels, label, EXPLANATIONS[label])
+            row = option_row(
+                (label,), place, snapshot.drafts.get(place, ""), labels, label, EXPLANATIONS[label]
+            )
             rows.append(replace(row, at_once=True))
     return tuple(rows)
 

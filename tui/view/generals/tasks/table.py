@@ -33,11 +33,11 @@ _MAX_VOTERS = 10
 _TICKS = 8
 
 
-def board(scene: Snapshot, task: VoteTableTask) -> Board:
-    filled = vote_table.filling(scene, task)
+def board(snapshot: Snapshot, task: VoteTableTask) -> Board:
+    filled = vote_table.filling(snapshot, task)
     sight = _visibility(filled)
     done = f"{filled.count - len(filled.blanks)} of {filled.count}"
-    goals = goal.panel(scene, sight, (("filled", done),))
+    goals = goal.panel(snapshot, sight, (("filled", done),))
     work: list[Panel | None] = [vote_table.panel(sight, filled)]
     if task.fill == "votes":
         work += [decision.inbox_panel(sight, "side"), goals]
@@ -46,9 +46,11 @@ def board(scene: Snapshot, task: VoteTableTask) -> Board:
     views = [
         timeline.map_panel(sight, rounds=(1,)),
         timeline.timeline_panel(sight),
-        log.panel(sight, _checks(scene, task)),
+        log.panel(sight, _checks(snapshot, task)),
     ]
-    return assemble_board(scene, sight, [*work, *views], vote_table.status(sight, filled), told=f"cells {done}")
+    return assemble_board(
+        snapshot, sight, [*work, *views], vote_table.status(sight, filled), told=f"cells {done}"
+    )
 
 
 def _visibility(filled: vote_table.VoteSheet) -> Visibility:
@@ -58,9 +60,9 @@ def _visibility(filled: vote_table.VoteSheet) -> Visibility:
     return dealt_run_visibility(scene, task.dealt, task.of, viewers, decided, task.crosses)
 
 
-def _checks(scene: Snapshot, task: VoteTableTask) -> Iterable[Event]:
+def _checks(snapshot: Snapshot, task: VoteTableTask) -> Iterable[Event]:
     checked = 0
-    for at in scene.run.configurations:
+    for at in snapshot.run.configurations:
         if at.checks == checked:
             continue
         checked = at.checks

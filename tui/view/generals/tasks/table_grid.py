@@ -90,19 +90,19 @@ class VoteSheet:
         return self.table.blanks[place - (self.table.crosses is not None)]
 
 
-def filling(scene: Snapshot, table: VoteTableTask) -> VoteSheet:
-    now: TableState = scene.run.now
+def filling(snapshot: Snapshot, table: VoteTableTask) -> VoteSheet:
+    now: TableState = snapshot.run.now
     first = int(table.crosses is not None)
     at = {blank.voter: first + i for i, blank in enumerate(table.blanks) if blank.kind != "decision"}
     decision = first + next(i for i, blank in enumerate(table.blanks) if blank.kind == "decision")
     checked = table.prefill(now)
     values = {
-        place: checked.get(place, "") if now.right else scene.drafts.get(place, "")
+        place: checked.get(place, "") if now.right else snapshot.drafts.get(place, "")
         for place in range(first + len(table.blanks))
     }
     wrong = table.wrong(now)
     held = {p for p, label in checked.items() if values[p] == label and p >= first}
-    return VoteSheet(table, scene, at, decision, values, frozenset(held & wrong), frozenset(held - wrong))
+    return VoteSheet(table, snapshot, at, decision, values, frozenset(held & wrong), frozenset(held - wrong))
 
 
 def panel(sight: Visibility, filled: VoteSheet) -> Panel:

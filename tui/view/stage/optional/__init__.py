@@ -11,7 +11,7 @@ from tui.view.stage.visibility import Visibility
 MODULES: Final = (growth, purse, worlds)
 
 
-def panels(scene: Snapshot, sight: Visibility | None) -> Iterator[Panel]:
+def panels(snapshot: Snapshot, sight: Visibility | None) -> Iterator[Panel]:
     """The optional panels for a snapshot. `sight` is None for tasks without a run."""
     for module in MODULES:
-        yield from module.panels(scene, sight)
+        yield from module.panels(snapshot, sight)

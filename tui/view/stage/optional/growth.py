@@ -8,13 +8,13 @@ from tui.view.stage.presenter import presenter_of
 from tui.view.stage.visibility import Visibility
 
 
-def panels(scene: Snapshot, sight: Visibility | None) -> list[Panel]:
+def panels(snapshot: Snapshot, sight: Visibility | None) -> list[Panel]:
     """Show the panel in the war room, and in the levels of a protocol whose point is its low message count."""
-    if sight is None or scene.task or not isinstance(scene.model, Model):
+    if sight is None or snapshot.task or not isinstance(snapshot.model, Model):
         return []
-    machine = scene.model.machine
+    machine = snapshot.model.machine
     presenter = presenter_of(machine)
-    compared = growth.NAMES if scene.goal is None else presenter.compared
+    compared = growth.NAMES if snapshot.goal is None else presenter.compared
     if machine.id not in compared:
         return []
     roads = getattr(machine, "neighbours", ())

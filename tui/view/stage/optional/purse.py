@@ -17,8 +17,8 @@ HELP = (
 )
 
 
-def panels(scene: Snapshot, sight: Visibility | None) -> list[Panel]:
-    if sight is None or scene.task or not sight.model.faults.roads.price:
+def panels(snapshot: Snapshot, sight: Visibility | None) -> list[Panel]:
+    if sight is None or snapshot.task or not sight.model.faults.roads.price:
         return []
     network, (paid, unpaid), turns = sight.model.faults.roads, _payments(sight), _turns(sight)
     what = "messengers" if network.paid == "packet" else "letters"
