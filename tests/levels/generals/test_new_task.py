@@ -1,6 +1,7 @@
 """A new task with a new role needs two files, rules and view, and an entry in each layer's table."""
 
 import io
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -10,10 +11,12 @@ import tui.view.plugins
 from levels.format.io.errors import LevelErrors
 from levels.format.level_schema import schema
 from levels.format.load import loads
+from levels.game.move_rules import Refused
 from levels.game.session import LevelSession
 from tests.levels.generals.added import quorum, quorum_view
 from tests.sessions import take_hint
 from tui.cli.commands.check import check_paths
+from tui.plain import Ended, PlainGame
 from tui.view.game_board import board_of
 from tui.view.reports.certification import certify
 
@@ -78,6 +81,13 @@ def test_it_can_be_played_with_hints_and_drawn() -> None:
     session.dispatch()
     assert session.status == "won"
     assert session.spent_by_stage == (4,)
+
+
+def test_it_can_be_won_in_plain_mode():
+    session = LevelSession(loads(LEVEL, "two-archives.toml"))
+    with suppress(Ended):
+        PlainGame(io.StringIO("2\n5\ntry it\n"), io.StringIO(), Refused).play(session)
+    assert (session.status, session.step.position.score.spent) == ("won", (4,))
 
 
 def test_its_tables_are_checked_and_in_the_schema() -> None:

@@ -37,4 +37,5 @@ async def test_level_is_readable(id, pytestconfig):
     golden, text = Path(__file__).with_name("goldens") / f"{id}.txt", "\n".join(firsts) + "\n"
     if pytestconfig.getoption("update_snapshots"):
         golden.write_text(text, "utf-8")
+    assert golden.exists(), "Record this level's first screens by running this test with --snapshot-update."
     assert text == golden.read_text("utf-8")

@@ -8,7 +8,7 @@ from typing import Any, Literal, Self
 
 from pydantic import Field
 
-from engine.model.configuration import Choice, Option, Subject
+from engine.model.configuration import Choice, Option, Owner, Subject
 from engine.model.journal import Entry
 from engine.model.run import Run
 from levels.format.level import Stage
@@ -51,7 +51,7 @@ class Quorum(Task[Picks]):
             return ()
         options = tuple(Option(str(count), count) for count in range(1, self.copies + 1))
         choices = [
-            Choice("archivist", Subject("knob", text=text), options, 0, "steps")
+            Choice(Owner("archivist"), Subject("spinner", text=text), options, 0, "steps")
             for text in ("copies to write", "copies to read")
         ]
         return tuple(choices[len(configuration) :])

@@ -67,7 +67,8 @@ def _lines(options: argparse.Namespace) -> Iterator[InkLine]:
         scene, before = board.scene, steps[max(0, index % len(steps) - 1)][1].scene
         for size in options.size:
             width, height = map(int, size.split("x"))
-            yield ((f"== {index % len(steps)} {move}, {size}: {type(scene).__name__}", "muted"),)
+            drawn = type((scene and scene.exhibit) or scene)
+            yield ((f"== {index % len(steps)} {move}, {size}: {drawn.__module__}.{drawn.__name__}", "muted"),)
             if scene is None:
                 continue
             for tick in (
