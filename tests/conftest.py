@@ -263,7 +263,8 @@ def _quick_workers(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPat
     The grader is still pickled, as it is for a new process. `test_workers.py` starts real ones.
     """
     is_wanted = _is_in(request, "docs", "levels", "released", "tui/cli") and request.path.stem != "test_workers"
-    if is_wanted and sys.platform == "linux" and "forked_workers" not in request.fixturenames:
+    # A fork would inherit the weaker enemy of the fixture `enemies`.
+    if is_wanted and sys.platform == "linux" and {"forked_workers", "enemies"}.isdisjoint(request.fixturenames):
         from levels.course.grading.replaying import workers
 
         def work(pipe: Any, grader: Any, ours: Any) -> None:

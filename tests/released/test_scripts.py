@@ -2,7 +2,6 @@
 
 import io
 import json
-from typing import NamedTuple
 
 import pytest
 
@@ -10,7 +9,6 @@ from levels.format.load import load
 from levels.format.upgrade.archived_levels import FOLDER
 from levels.store.home import Home
 from strategikon import moves, play, shipped, start
-from tests.released.data import DATA
 from tests.released.scripts_helpers import WINS
 from tests.soak import soak_except
 from tui.cli.entry import run
@@ -27,16 +25,6 @@ CHANGED = {
 }
 """The levels that now need other moves, as the changelog says, and their versions in the archive."""
 
-
-class Win(NamedTuple):
-    seed: int
-    lines: tuple[str, ...]
-    moves: tuple[str, ...]
-
-
-for row in (DATA["d45f59c67"] / "scripts.tsv").read_text(encoding="utf-8").splitlines():
-    id, seed, lines, words = row.split("\t")
-    WINS[id].append(Win(int(seed), tuple(lines.split("|")), tuple(words.split("|"))))
 
 CASES = soak_except(WINS, *QUICK)
 

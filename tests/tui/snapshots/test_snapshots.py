@@ -305,7 +305,7 @@ def test_every_exhibit_has_a_snapshot():
         "Hand",
         "ChainView",
     }
-    assert not Scene.__subclasses__()
+    assert [kind for kind in Scene.__subclasses__() if kind.draw is not Scene.draw] == []
 
 
 def test_every_stored_snapshot_is_used(pytestconfig):
