@@ -235,9 +235,9 @@ def test_every_output_lists_a_match_and_no_mark_changes(capsys):
     size = shape_of(page_for("treaty"), LECTURE).size
     match = {"students": ["N2"], "source": None, "same": {"protocol": size}, "too_short": False}
     assert (first.pop("matches"), second["matches"][0]["students"]) == ([match], ["n1"])
-    assert grade("a.jsonl") == (code, [first], "")
+    assert grade("a.jsonl") == (code, [first], "the campaign: 2 students, 1 without a submission\n")
     assert "treaty: Kim Lee (n1), Kim Lee (N2): the same protocol if names are ignored" in said
-    assert said == grade("a.jsonl", "b.jsonl")[2]
+    assert said == grade("a.jsonl", "b.jsonl")[2] + "The report is in report.html\n"
     assert "<td>Kim Lee (n1) and Kim Lee (N2)</td>" in Path("report.html").read_text("utf-8")
 
 

@@ -30,7 +30,7 @@ every_level = pytest.mark.parametrize("id", soak_except([*WITH_NIGHTS, "supper"]
 
 @cache
 def presented(id):
-    level = PACK.level(id) if id in WITH_NIGHTS else supper()
+    level = PACK.level(id) if PACK.has(id) else supper()
     return nights_of(level), slides_of(level)
 
 
