@@ -65,7 +65,8 @@ def looked(app):
     drawn.append([each for each in sys.modules if each.startswith("engine.")])
 preload, StrategikonApp.preload = StrategikonApp.preload, looked
 asyncio.run(begin())
-assert drawn == [True, [], ["engine.model", "engine.model.nicknames", "engine.model.versions"]], drawn
+few = ["engine.model", "engine.model.nicknames", "engine.model.versions", "engine.util", "engine.util.grammar"]
+assert drawn == [True, [], few], drawn
 StrategikonApp.preload = preload
 asyncio.run(begin())
 missing = {NEEDED} - set(sys.modules)
