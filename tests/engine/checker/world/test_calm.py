@@ -113,7 +113,7 @@ def test_a_token_that_never_rests_serves_the_whole_script():
     ruling = rule(page_for("one-gate"), TOKEN_RING)
     assert ruling.verdict.results == ("proved", "tested", "tested", "tested")
     assert len(ruling.calm.states[-1].history.done) == 14
-    assert "no score, because even in calm weather its letters never stop" in " ".join(paragraphs(ruling))
+    assert "no score, because even without faults its messages never stop" in " ".join(paragraphs(ruling))
 
 
 # Goals that are met, and then unmet again.
