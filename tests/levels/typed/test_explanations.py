@@ -61,7 +61,8 @@ def test_a_failure_opens_at_the_crash_and_not_at_the_deed_that_follows_it():
 
 @pytest.mark.soak
 @pytest.mark.parametrize(
-    ("name", "words"), [("fifo-only", "sees the answer “Yes!” before"), ("causal-only", "piano")]
+    ("name", "words"),
+    [("fifo-only", "sees the answer “Yes!” before"), ("causal-only", "but Anna sees “Left!” first")],
 )
 def test_same_page_breaks_causal_order_before_total_order(name, words):
     name = f"same-page-wrong-{name}"
@@ -319,7 +320,7 @@ def test_a_run_in_which_no_handler_runs_can_be_shown(level):
 def test_a_jam_is_not_blamed_on_letters_that_it_cuts_off():
     text = "on start():\n    send(OTHERS, ECHO)\non ECHO():\n    send(OTHERS, ECHO)\n"
     told = narrator_of(rule(treaty.PAGE, text))
-    assert "jammed" in told.consequence
+    assert "the network is full" in told.consequence
     assert re.search(r"line 4 sends ECHO.* \d+ times", told.cause)
     assert not re.search("lost|never arrive", told.cause)
 

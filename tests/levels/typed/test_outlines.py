@@ -22,21 +22,21 @@ pytestmark = pytest.mark.slow
 FOLDER = Path(__file__).with_name("outlines")
 FILES = {each.stem: each for each in sorted(FOLDER.glob("*.txt"))} | {"five-scribes": FOLDER / "chronicle.txt"}
 CHECKSUMS = {
-    "archive": 1661431030,
-    "chronicle": 668381621,
+    "archive": 2326873676,
+    "chronicle": 1652672631,
     "council": 199266004,
     "first-page": 2648018078,
     "five-scribes": 1654227669,
-    "head-count": 1759916092,
+    "head-count": 3294557377,
     "nine-towns": 1687919286,
     "one-gate": 616154291,
     "road": 2267048510,
     "same-page": 2286090075,
-    "sealed-orders": 4023372679,
-    "senate": 2436427763,
+    "sealed-orders": 199039590,
+    "senate": 3830827351,
     "the-audit": 2591770835,
     "ticket-office": 1149311441,
-    "town-crier": 987741824,
+    "town-crier": 2843105567,
     "treaty": 1203561359,
 }
 """Of each page's outline, as it was when its code was written."""
