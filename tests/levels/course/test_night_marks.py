@@ -67,10 +67,10 @@ def test_a_move_from_a_hint_halves_only_its_night_even_after_a_restart(course):
     win(session)
     row = course.grade("--feedback", course.folder / "feedback")
     assert (row["points"], row["stars"], row["verdict"]) == (8.5, 2, "ok")
-    assert row["reason"].endswith("half points for night 2, because of hints")
+    assert row["reason"].endswith("half points for stage 2, because of hints")
     feedback = (course.folder / "feedback" / "ada.txt").read_text("utf-8")
-    assert re.search(r"Night 2, .*: 1 of 2.5 \(won; a hint gave you a move", feedback)
-    assert re.search(r"Night 3, .*: 7.5 of 7.5 \(won on your own\)", feedback)
+    assert re.search(r"Stage 2, .*: 1 of 2.5 \(won; a hint gave you a move", feedback)
+    assert re.search(r"Stage 3, .*: 7.5 of 7.5 \(won on your own\)", feedback)
 
 
 @pytest.mark.parametrize("second_home", [soak("home"), soak("elsewhere")])

@@ -134,7 +134,7 @@ async def test_a_win_shows_a_looping_storm_above_its_name_and_scores(tmp_path, m
             await you.settled()
         assert len(set(pictures)) > 5
         assert pictures[-1] == pictures[0], "it loops"
-        assert all(each in screen_text(you) for each in (storm, "Two-phase commit", "Score: 4 letters"))
+        assert all(each in screen_text(you) for each in (storm, "Two-phase commit", "Score: 4 messages"))
         await you.press("V")
         assert "Two-phase commit" in (tmp_path / "animations" / "treaty.svg").read_text(encoding="utf-8")
         await you.press("enter")
