@@ -82,6 +82,11 @@ class Drawn:
         self.title, self.orders_title = self._rows[self._band], self._side[0]
         self.figures, self.tables = self._rows[: self._messages], self._rows[self._tables :]
 
+    @property
+    def has_no_room_for_knowledge(self):
+        """The band gives way if it would leave Messages fewer than three lines."""
+        return self._tables == self._band + 1 and self._band - self._messages - 1 <= 3
+
     def knowledge(self, names):
         """Name -> the characters of the band under that name, each with whether it is marked as changed."""
         patterns = {name: _name_pattern(name) for name in names}
@@ -200,7 +205,8 @@ def test_each_step_shows_the_true_variables_and_marks_under_the_same_ending(id, 
             drawn = Drawn(scene, size, step)
             try:
                 assert_title(drawn, replay, step)
-                assert_knowledge(drawn, known, step, is_selection, may_cut=size == SMALL or is_selection)
+                if size == ROOMY or not drawn.has_no_room_for_knowledge:
+                    assert_knowledge(drawn, known, step, is_selection, may_cut=size == SMALL or is_selection)
                 assert_marks(drawn, replay, step, is_whole=size == ROOMY and bool(drawn.orders_title))
                 assert (drawn.figures, drawn.tables) == (first.figures, first.tables)
             except AssertionError as error:
