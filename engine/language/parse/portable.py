@@ -38,7 +38,7 @@ class Unreadable(Exception):
 def parse(source: str, any_characters: bool = False) -> list[ast.stmt]:
     """Parses Python source into statements. Raises `SyntaxError` or `Unreadable`.
 
-    With `any_characters`, names may have any message that this Python knows, as they could before 0.6.0.
+    With `any_characters`, names may have any character that this Python knows, as they could before 0.6.0.
     """
     return _Source(source, any_characters).parse()
 
