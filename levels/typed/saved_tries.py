@@ -21,7 +21,7 @@ from levels.format.io.sanitize import clean
 from levels.format.page.page import Page
 from levels.typed.attack.progress import is_attack
 from levels.typed.proofs import under_rule, weathers_earned
-from levels.typed.rulings import Ruling, read, tidied
+from levels.typed.rulings import Ruling, read, tidied, without_comments
 
 _COMMENT: Final = "\n# saved result: "
 
@@ -57,8 +57,12 @@ def text_with_result(ruling: Ruling) -> str:
 
 
 def saves_result(written: str, text: str) -> bool:
-    """Whether a `write` move only adds a result to the current text."""
-    return written.startswith(text + _COMMENT) and "\n" not in written[len(text + _COMMENT) :]
+    """Whether a `write` move only adds a result to the current text.
+
+    Comments may differ, since a starter's comments can be reworded after a game was saved.
+    """
+    before, comment, result = written.rpartition(_COMMENT)
+    return bool(comment) and "\n" not in result and without_comments(before) == without_comments(text)
 
 
 def saved_tries(page: Page, moves: Sequence[Mapping[str, Any]]) -> Iterator[SavedTry]:
@@ -73,7 +77,7 @@ def saved_tries(page: Page, moves: Sequence[Mapping[str, Any]]) -> Iterator[Save
         elif move["move"] == "write" and not saves_result(move["text"], text):
             text = tidied(move["text"])
         elif move["move"] == "write" and last and last.at == at - 1:
-            last = replace(last, result=move["text"][len(text + _COMMENT) :])
+            last = replace(last, result=move["text"].rpartition(_COMMENT)[2])
         elif move["move"] == "end" and last and move["won"]:
             last = replace(last, stars=max(last.stars, move["stars"]))
     if last:

@@ -15,7 +15,7 @@ from levels.store.home import Home
 from levels.store.transcript import read_transcript
 from levels.typed import rulings
 from levels.typed.rulings import rule, tidied
-from levels.typed.saved_tries import SavedTry, saved_ruling, saved_tries
+from levels.typed.saved_tries import SavedTry, saved_ruling, saved_tries, text_with_result
 from tests.levels.typed.samples import NAMES, page_for, text_of
 from tests.levels.typed.saved_tries_helpers import result_of
 from tests.levels.typed.treaty import ALL_TO_ALL, COUNTS_COPIES, LEVEL, PAGE
@@ -47,6 +47,14 @@ def test_for_earlier_releases_the_saved_run_is_a_comment(tmp_path):
     assert [sorted(each) for each in moves] == [["move", "text"], ["move"], ["move", "text"]]
     assert moves[2]["text"] != now.text
     assert rulings.without_comments(moves[2]["text"]) == rulings.without_comments(now.text)
+
+
+def test_the_saved_run_of_a_starter_outlives_a_rewording_of_its_comments():
+    old = "# An earlier wording.\n" + tidied(PAGE.file.page.starter).partition("\n")[2]
+    moves = [{"move": "dispatch"}, {"move": "write", "text": text_with_result(rule(PAGE, old))}]
+    (saved,) = saved_tries(PAGE, moves)
+    assert saved.text == tidied(PAGE.file.page.starter) != old
+    assert saved_ruling(PAGE, saved).verdict.attack
 
 
 def test_a_large_transcript_gets_no_more_runs(tmp_path, monkeypatch):

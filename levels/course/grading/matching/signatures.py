@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from difflib import get_close_matches
 from typing import Final, Literal, NamedTuple
 
 from engine.language.setup import Handlers
@@ -43,8 +44,17 @@ def signatures_of(page: Page, text: str) -> Iterator[Signature]:
     if shape != shape_of(page, starter):
         if not page.target:
             yield Signature("protocol", *shape)
-        if set(text.split()).difference(without_comments(text).split(), starter.split()):
+        if _has_own_comment(text, starter):
             yield Signature("text", digest_of("".join(text.split())), shape.size)
+
+
+def _has_own_comment(text: str, starter: str) -> bool:
+    """A comment that resembles one of the starter's may come from an earlier wording of the level."""
+    given = [comment for line in starter.split("\n") if (comment := line.partition("#")[2])]
+    own = (
+        line for line in text.split("\n") if not get_close_matches(line.partition("#")[2], given, cutoff=0.7)
+    )
+    return bool(set(" ".join(own).split()).difference(without_comments(text).split(), starter.split()))
 
 
 # Reduces an attempt at standing orders or a blank page to a few digests, to compare it with others.

@@ -19,6 +19,7 @@ from levels.format.page.page import page_of
 from levels.game.moves import Dispatch, Draft, Hint, Write
 from levels.game.session import LevelSession
 from levels.store.transcript import Header
+from levels.typed.rulings import without_comments
 from tests.levels.cards.examples import SUPPER
 from tests.levels.course.grading.plays import shipped
 from tests.levels.course.grading.tries import typed
@@ -42,6 +43,15 @@ def test_names_comments_layout_and_order_do_not_make_a_protocol_different():
     page = page_for("treaty")
     assert shape_of(page, disguised(LECTURE)) == shape_of(page, LECTURE)
     assert shape_of(page, LECTURE).size >= MIN_SIZE["protocol"]
+
+
+@pytest.mark.parametrize(
+    ("comment", "is_own"),
+    [("Every city tells the others, once. This works in calm weather.", False), ("Anna coordinates.", True)],
+)
+def test_an_earlier_wording_of_the_starters_comment_is_not_the_students_own(comment, is_own):
+    found = signatures_of(page_for("treaty"), f"# {comment}\n{without_comments(LECTURE)}")
+    assert [each.kind for each in found] == ["protocol", *["text"] * is_own]
 
 
 @pytest.mark.parametrize(
