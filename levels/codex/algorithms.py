@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from engine.util.grammar import join_names
+from levels.codex.words import pairs_about
 from levels.format.campaign import read_tables, shipped
 
 LEFT_OUT: Final = "left out of the levels"
@@ -42,6 +43,12 @@ class Algorithm:
     def summary(self) -> tuple[tuple[str, str], ...]:
         """The headings and texts that come before the rules."""
         return ("Guarantee", self.result), ("State", self.state), ("Messages", self.messages)
+
+    @property
+    def story_words(self) -> str:
+        """The words of its levels, each with its standard term in the last level that uses it."""
+        terms = {each.word: each.term for id in self.after for each in pairs_about("") if id in each.levels}
+        return "; ".join(f"{word} = {term}" for word, term in terms.items()) + "."
 
     def missing(self, won: Callable[[str], bool]) -> tuple[str, ...]:
         """The titles of the levels that must still be won to unlock the page."""

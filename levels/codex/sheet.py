@@ -5,7 +5,6 @@ from html import escape
 from typing import Final
 
 from levels.codex.algorithms import Algorithm
-from levels.codex.words import pairs_about
 from levels.printable import document
 
 _TITLE: Final = "Distributed algorithms: revision sheet"
@@ -27,6 +26,4 @@ def _section(algorithm: Algorithm) -> Iterator[str]:
     yield "<ol>"
     yield from (f"<li>{escape(e.text)} <small>({escape(e.origin)})</small></li>" for e in algorithm.rules)
     yield "</ol>"
-    pairs = (each for each in pairs_about("") if not set(each.levels).isdisjoint(algorithm.after))
-    words = "; ".join(f"{each.word} = {each.term}" for each in pairs)
-    yield f"<p><small><b>In the game:</b> {escape(words)}.</small></p>"
+    yield f"<p><small><b>In the game:</b> {escape(algorithm.story_words)}</small></p>"

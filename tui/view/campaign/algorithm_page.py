@@ -22,7 +22,7 @@ def numbered(algorithm: Algorithm) -> list[Rule]:
 
 
 def page_lines(algorithm: Algorithm, width: int, height: int) -> list[PageLine]:
-    """The page, with as many blank lines as `height` has room for."""
+    """The page, with the levels' words and as many blank lines as `height` has room for."""
     lines = [PageLine(line) for head, text in algorithm.summary for line in _paragraph(head, text, width)]
     keys = numbered(algorithm)
     rules = [
@@ -30,9 +30,11 @@ def page_lines(algorithm: Algorithm, width: int, height: int) -> list[PageLine]:
         for each in algorithm.rules
     ]
     spare = height - len(lines) - sum(map(len, rules))
+    words = [PageLine(each) for each in ((), *_paragraph("In the game", algorithm.story_words, width))]
+    words = words if len(words) < spare else []
     for at, rule in enumerate(rules):
-        lines += [PageLine(()), *rule] if spare >= (len(rules) if at else 1) else rule
-    return lines
+        lines += [PageLine(()), *rule] if spare - len(words) >= (len(rules) if at else 1) else rule
+    return lines + words
 
 
 def _paragraph(head: str, text: str, width: int) -> Iterator[InkLine]:

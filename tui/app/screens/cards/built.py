@@ -87,6 +87,7 @@ class BuiltScreen(Reading[bool]):
         # The orders leave room for a full list, so that they do not change as it grows.
         height = self.game.room.height - _FRAME[1] - MOST_ATTACKS - 2
         orders = orders_lines(self._built, self.attacks, (width, height), glyphs)
+        self.query_one(".dialog").styles.max_height = self.game.room.height - max(0, height - len(orders))
         for id, lines in (("#orders", orders), ("#attacks", below)):
             self.query_one(id, Static).update(Content("\n").join(map(styled_line, lines)))
         self.query_one(".keys", Static).update(keys_line(*self.key_hints()))
