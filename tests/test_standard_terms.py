@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from levels.cards.text.writing import assumptions
 from levels.format.campaign import read_tables, shipped
+from levels.format.orders.stages import nights_of
 from levels.format.page.page import page_of
 from levels.typed.briefing import sections
 
@@ -25,14 +27,14 @@ FILE_KEYS = {"middleware/pubsub/machine.py": {"letters"}, "signed/signed_message
 TYPED = (
     *("engine/language", "engine/checker/by_hand", "levels/typed", "levels/explain", "levels/format/page"),
     *("tui/view/typed", "tui/app/screens/typed", "tui/plain/page.py", "tui/plain/attack.py"),
+    *("levels/cards/text", "tui/view/reports/orders_file.py", "tui/cli/commands/challenge_orders.py"),
     *("tui/cli/commands/challenge_page.py", "tui/view/protocols/typed_protocol.py"),
 )
 MARKING = (
     *("levels/course/grading", "levels/course/oral", "levels/course/instructions.py"),
     *("levels/course/night_marks.py", "tui/view/reports/oral.py"),
 )
-CODE_KEYS = {"starter", "when", "never", "at_the_end", "each", "value", "id", "moves", "votes"}
-"""A starter keeps even its comments: saved games refer to it, and store their results by its text."""
+CODE_KEYS = {"when", "never", "at_the_end", "each", "value", "id", "moves", "votes"}
 PAGES = [id for id in shipped().ids if "page" in read_tables(shipped().chapter_of(id).files[id])]
 
 
@@ -84,6 +86,13 @@ def test_no_sentence_about_typed_code_or_marks_has_a_story_word(places):
     assert [each for each in sentences if story_words(each[1]) and not internal.fullmatch(each[1])] == []
 
 
+@pytest.mark.slow
+def test_the_fault_model_of_a_file_of_orders_has_no_story_word():
+    levels = (shipped().level(id) for id in shipped().ids)
+    nights = (night for level in levels if level.has_nights for night in nights_of(level) if night.faults)
+    assert [text for text in map(assumptions, nights) if story_words(text)] == []
+
+
 def texts_in(value, key=""):
     if isinstance(value, dict | list):
         for name, each in value.items() if isinstance(value, dict) else ((key, each) for each in value):
@@ -95,6 +104,8 @@ def texts_in(value, key=""):
 @pytest.mark.parametrize("id", PAGES)
 def test_a_page_has_no_story_word(id):
     tables = read_tables(shipped().chapter_of(id).files[id])
+    if "attack" in tables:  # Saved attacks and dare codes have a digest of the starter, which is their target.
+        del tables["page"]["starter"]
     if id == "first-page":
         tables["page"]["task"], _, words = tables["page"]["task"].rpartition("\n\n")
         assert "A letter is now a message" in words

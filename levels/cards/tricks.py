@@ -374,12 +374,12 @@ def runs_text(night: Night, orders: Handlers | None = None) -> str:
 
 
 def powers_text(enemy: FaultModel, words: Words) -> str:
-    unlimited = f"any number of {'lost, late or repeated' if enemy.asynchronous else 'lost'} letters"
+    unlimited = f"any number of {'lost, late or repeated' if enemy.asynchronous else 'lost'} {words.letter}s"
     powers = (
-        unlimited if enemy.captures is None else quantity(enemy.captures, "lost letter"),
+        unlimited if enemy.captures is None else quantity(enemy.captures, f"lost {words.letter}"),
         "reordering" if enemy.reorders else "",
         quantity(enemy.delays, "long delay"),
-        quantity(enemy.holds, "held letter"),
+        quantity(enemy.holds, f"held {words.letter}"),
         f"{enemy.crashes} {words.crash_name(enemy.crashes)}",
         quantity(enemy.lies, "lie"),
     )

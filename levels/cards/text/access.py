@@ -63,7 +63,7 @@ class NameAccess:
                     message = "records what has happened, and only the goals can read it: use another variable"
                     raise CodeError(f"“{each.id}” {message}", each.lineno)
                 if each.id in self.secrets:
-                    remedy = "check the seals" if each.id == "sender" else "learn it from a letter"
+                    remedy = "check the signatures" if each.id == "sender" else "learn it from a message"
                     raise CodeError(f"this role does not know “{each.id}”: {remedy}", each.lineno)
 
 

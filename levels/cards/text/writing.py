@@ -1,6 +1,7 @@
 """Writes orders as a text file, with comments that list everything that its code can use."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 from itertools import count
 from pathlib import Path
 from textwrap import wrap
@@ -13,13 +14,14 @@ from engine.util.grammar import join_names
 from levels.cards.text.access import NameAccess
 from levels.cards.text.file import nearest
 from levels.cards.tricks import powers_text
-from levels.format.campaign import shipped
+from levels.format.campaign import shipped, terms_in
 from levels.format.io.errors import file_error
 from levels.format.io.files import Unreadable, read_bytes, reason
 from levels.format.io.sanitize import clean
 from levels.format.level import Level
-from levels.format.orders.faults import details_of
+from levels.format.orders.faults import details_of, rule_of
 from levels.format.orders.night import Night
+from levels.format.page.tables import PageWords
 
 _WIDTH: Final = 79
 _INDENT: Final = "    "
@@ -35,23 +37,38 @@ def command_for(level: Level, file: str) -> str:
     return clean(" ".join(["strategikon challenge", *(f'"{each}"' if " " in each else each for each in names)]))
 
 
+def in_standard_terms(night: Night) -> Night:
+    """The night with the field's terms in all sentences that the game generates. The author's stay."""
+    own = night.words
+    words = PageWords().model_copy(update={"time": own.time, "warlike": own.warlike, "names": own.names})
+    old, new = (rule_of(night.faults, night.setups, each) if night.faults else "" for each in (own, words))
+    return replace(night, words=words, rule=night.rule.replace(old, new))
+
+
 def assumptions(night: Night) -> str:
     """The whole rule of a night, with every restriction on its enemies."""
+    night = in_standard_terms(night)
     if night.faults:
         return " ".join((night.rule, *details_of(night)))
     powers = dict.fromkeys(powers_text(each.faults, night.words) + _restrictions(each) for each in night.setups)
     return f"The orders must survive {'; and separately, '.join(powers)}."
 
 
+def story_words(level: Level) -> str:
+    """Translates the author's sentences, which a file shares with the cards."""
+    pairs = "; ".join(f"{word} = {term}" for word, term in terms_in(level.data))
+    return pairs and f"The story's words in standard terms: {pairs}."
+
+
 def _restrictions(setup: Setup) -> str:
     enemy, verbs = setup.faults, {"capture": "lost", "hold": "held", "lie": "forged"}
-    found = [f"a letter is {verbs[trick]} only if {code.source}" for trick, code in setup.targets.items()]
+    found = [f"a message is {verbs[trick]} only if {code.source}" for trick, code in setup.targets.items()]
     if enemy.crashes and len(enemy.victims) < len(setup.cast):
         found.append(f"only {join_names(enemy.victims, 'or')} can crash")
     if enemy.lies:
         found.append(f"{join_names(enemy.traitors)} can lie{'' if enemy.repeats else ', once to each'}")
     if setup.latecomers:
-        found.append(f"{join_names(setup.latecomers)} can start only when the road is empty")
+        found.append(f"{join_names(setup.latecomers)} can start only when no message is in flight")
     return f" ({'; '.join(found)})" if found else ""
 
 
@@ -99,6 +116,7 @@ def file_text(level: Level, night: Night, orders: Handlers, file: str) -> str:
         *_comment(f"{level.title}, night {night.number}: {night.title}"),
         *_comment(night.story),
         *_comment(f"Goal: {night.goal.rstrip('.')}. {assumptions(night)}"),
+        *_comment(story_words(level)),
         "#",
         "# Edit the code under the headings, and check it with:",
         f"#   {command_for(level, file)}",
@@ -153,7 +171,7 @@ def _role(night: Night, id_: str) -> Iterator[str]:
     named = (f"{name} = {' or '.join(own)}" for name, own in values.items() if own and repr(name) not in own)
     yield from _list("Constants", named)
     ignored = (f"{kind}, if {code.source}" for kind, code in role.ignores.items())
-    yield from _list("Letters that it ignores", ignored)
+    yield from _list("Messages that it ignores", ignored)
 
 
 def _block(night: Night, block: HandlerId, lines: tuple[Line, ...]) -> Iterator[str]:
@@ -161,7 +179,7 @@ def _block(night: Night, block: HandlerId, lines: tuple[Line, ...]) -> Iterator[
     if block in night.open:
         yield from (f"{heading(night, block)}  # {clean(night.headings[block])}", *code)
     else:
-        yield f"# {heading(night, block)}  # {clean(night.headings[block])} (fixed tonight)"
+        yield f"# {heading(night, block)}  # {clean(night.headings[block])} (fixed in this stage)"
         yield from (f"# {each}" for each in code)
 
 
@@ -174,31 +192,31 @@ def _card(night: Night, line: Line) -> Iterator[str]:
 
 
 def _reference(night: Night) -> Iterator[str]:
-    letters, role = night.setups[0].messages, night.open[0].role
+    messages, role = night.setups[0].messages, night.open[0].role
     yield _title("The language")
     yield from _comment(
         "A small part of Python: assignments, if and else, whole numbers, strings, tuples, sets and "
         f"comprehensions. The functions are {', '.join(FUNCTIONS)}."
     )
     yield from _list(
-        "Letters (TO is a name, or a tuple of names)",
-        (f"send(TO, {kind}{''.join(f', {name}=...' for name in letters[kind])})" for kind in letters),
+        "Messages (TO is a name, or a tuple of names)",
+        (f"send(TO, {kind}{''.join(f', {name}=...' for name in messages[kind])})" for kind in messages),
     )
     if not night.setups[0].signed:
-        yield "# Tonight, letters arrive with empty seals."
+        yield "# In this stage, messages are not signed, so `seals` is empty."
     yield from _list("Other commands", ["stop() ends the block; start_timer(); cancel_timer()"])
     if clock := night.setups[0].clock:
         yield f"# Before start_timer(), set “{clock.timer}” to its length in {clean(night.words.time)}."
     sender = "" if night.setups[0].anonymous else " and its sender"
     own = "me" + (", round" if any(setup.rounds for setup in night.setups) else "")
-    yield from _list("Other names", [f"{own}; when a letter arrives, its fields{sender}"])
+    yield from _list("Other names", [f"{own}; when a message arrives, its fields{sender}"])
     yield "# Declare variables of your own, which a crash resets, like this:"
     yield from (f"#   {role}, memory:", "#       mine = set()")
     if any(setup.faults.crashes for setup in night.setups):
         yield from _comment("A crash can come between any two statements, except in a card's unchanged code.")
     for role in dict.fromkeys(block.role for block in night.open):
         offered = (line for block in night.open if block.role == role for line in night.offered(block))
-        yield from ("", _title(f"Tonight's cards: {role}"))
+        yield from ("", _title(f"The cards of this stage: {role}"))
         for line in dict.fromkeys(line for line in offered if not line.setting):
             yield from _comment(f"{night.text(line)}:")
             source = night.cards[line.card].code[line.setting].source.strip()

@@ -54,10 +54,10 @@ def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
 
 def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup, words: Words) -> str:
     """As in "two letters from Anna may be lost"."""
-    letters, items = "letter" if most == 1 else "letters", [each.split() for each in scope]
+    letters, items = words.letter + "s" * (most != 1), [each.split() for each in scope]
     owners = [f"{words.names.get(each[0], each[0])}'s" for each in items if each[0] in setup.cast]
     of = "" if most == "any" else "of "
-    groups = [f"{of}{join_names(owners)} letters"] if owners else []
+    groups = [f"{of}{join_names(owners)} {words.letter}s"] if owners else []
     groups += (f"{letters} from {words.names.get(each[1], each[1])}" for each in items if each[0] == "from")
     groups += (f"{each[0]} {letters}" for each in items if each[0] in setup.messages)
     amount = f"{_number(most)} " if isinstance(most, int) else ""
@@ -125,7 +125,7 @@ def _traitors(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
     else:
         what = "lie repeatedly" if faults.lies == "any" else "lie"
     if faults.unsealed and setup.signed:
-        what += ", with or without a seal"
+        what += f", with or without a {words.seal}"
     if banned := list(_banned_lies(faults, words)):
         what += f", but not {join_names(banned, 'or')}"
     yield f"{who} may {what}"
@@ -135,7 +135,7 @@ def _banned_lies(faults: FaultsTable, words: Words) -> Iterator[str]:
     if faults.lies == "no duplicates":
         yield f"send one {words.letter} twice"
     if not faults.copies:
-        yield "copy a sealed letter"
+        yield f"copy a {words.letter} with a {words.seal}"
 
 
 def bounds_text(night: Night, orders: Handlers | None = None) -> str:
@@ -143,7 +143,7 @@ def bounds_text(night: Night, orders: Handlers | None = None) -> str:
     setup = night.setups[0]
     if setup.bounds:
         each = (
-            f"no {role} sends more than {quantity(n, 'different letter')} of one kind"
+            f"no {role} sends more than {quantity(n, 'different ' + night.words.letter)} of one kind"
             for role, n in setup.bounds.items()
         )
         return f"in which {join_names(list(each))}"
@@ -185,19 +185,19 @@ def details_of(night: Night) -> Iterator[str]:
     assert faults is not None
     yield from _road_details(faults, night)
     for name in faults.latecomers:
-        when = "at any moment" if faults.late == "any" else "when the road is empty"
-        when = "when no letter is under way" if name in faults.alone else when
+        when = "at any moment" if faults.late == "any" else f"when the {words.road} is empty"
+        when = f"when no {words.letter} is under way" if name in faults.alone else when
         yield f"{upper(words.names.get(name, name))} starts later, {when}."
     if faults.crashes:
         then = "The victim restarts at once" if faults.restarts else "The victim never restarts"
-        where = "before, between or after any lines, or between two letters"
+        where = f"before, between or after any lines, or between two {words.letter}s"
         yield f"A {words.crash_name(1)} can come {where}. {then}."
     if faults.traitors:
         yield from _traitor_details(faults, night)
     if faults.asynchronous:
         yield (
             f"Whenever {words.enemy} stops interfering, the work must get done, "
-            "even if the last letters are lost."
+            f"even if the last {words.letter}s are lost."
         )
     elif "any" in (faults.lost, faults.late) and _has_timer(night):
         yield f"{upper(words.enemy)} stops interfering in the end, and the work must then get done."
@@ -209,27 +209,27 @@ def details_of(night: Night) -> Iterator[str]:
 
 
 def _road_details(faults: FaultsTable, night: Night) -> Iterator[str]:
-    timer, anything = night.words.timer, faults.asynchronous
+    timer, letter, anything = night.words.timer, night.words.letter, faults.asynchronous
     if not anything:
-        letter = "loyal letter" if faults.traitors else "letter"
-        yield f"No {letter} is repeated." if faults.lost else f"No {letter} is lost or repeated."
+        which = f"loyal {letter}" if faults.traitors else letter
+        yield f"No {which} is repeated." if faults.lost else f"No {which} is lost or repeated."
     late = ", unless one is late" if faults.late not in (0, "any") else ""
     if anything or night.setups[0].rounds:
-        yield "Letters may overtake each other."
+        yield f"{upper(letter)}s may overtake each other."
     elif faults.order == "channel":
-        yield f"Letters with the same sender and receiver keep their order{late}."
+        yield f"{upper(letter)}s with the same sender and receiver keep their order{late}."
     elif faults.order == "sent":
-        yield f"All letters arrive in the order in which they were sent{late}."
+        yield f"All {letter}s arrive in the order in which they were sent{late}."
     if rounds := night.setups[0].rounds:
-        yield f"The first letters arrive in round 1, and answers a round later. Dawn follows round {rounds}."
+        yield f"The first {letter}s arrive in round 1, and answers a round later. Dawn follows round {rounds}."
     if faults.late not in (0, "any"):
-        yield "A late letter arrives only when no other is on the road."
+        yield f"A late {letter} arrives only when no other is on the {night.words.road}."
     if _has_timer(night) and not faults.max_delay:
         early = anything or faults.late == "any"
         yield (
             f"Any {timer} may run out at any moment."
             if early
-            else f"No {timer} runs out until the road is empty."
+            else f"No {timer} runs out until the {night.words.road} is empty."
         )
 
 
@@ -242,8 +242,8 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
         for role, own in kinds.items()
         if own
     )
-    traitor = night.words.traitor
-    yield f"A {traitor} may stay silent, or write {join_names(list(written))}. His letters arrive at once."
+    traitor, letter, seal = night.words.traitor, night.words.letter, night.words.seal
+    yield f"A {traitor} may stay silent, or write {join_names(list(written))}. His {letter}s arrive at once."
     if faults.on_time:
         rounds = [f"{kind} only in round {at}" for kind, at in faults.on_time.items()]
         yield f"He may send {join_names(rounds)}."
@@ -256,12 +256,16 @@ def _traitor_details(faults: FaultsTable, night: Night) -> Iterator[str]:
         elif any(texts):
             yield f"For “{name}”, he tries {join_names([each or 'nothing' for each in texts])}."
     if faults.replays:
-        yield "He can resend any letter that he has seen, and nobody can see who brought it."
+        yield f"He can resend any {letter} that he has seen, and nobody can see who brought it."
     if setup.signed and any(SIGNATURES in each for each in setup.messages.values()):
-        yield f"He cannot forge a loyal seal, {'but can pass one on' if faults.copies else 'or pass one on'}."
+        yield f"He cannot forge a loyal {seal}, {'but can pass one on' if faults.copies else 'or pass one on'}."
         if faults.anonymous:
-            yield "He need not add his own, and nobody can see who brought a letter."
+            yield f"He need not add his own, and nobody can see who brought a {letter}."
         else:
-            repeats = ". Traitors may repeat their seals, up to one for each round" if setup.rounds > 1 else ""
-            start = "He can leave a letter as it is, or add" if faults.unsealed else "His letters end with"
-            yield f"{start} his own seal{repeats}."
+            repeats = (
+                f". Traitors may repeat their {seal}s, up to one for each round" if setup.rounds > 1 else ""
+            )
+            start = (
+                f"He can leave a {letter} as it is, or add" if faults.unsealed else f"His {letter}s end with"
+            )
+            yield f"{start} his own {seal}{repeats}."

@@ -211,7 +211,9 @@ class Words(Table):
     """`[words]`: the story's vocabulary."""
 
     letter: ClassVar[str] = "letter"
-    """What generated texts call a message."""
+    road: ClassVar[str] = "road"
+    seal: ClassVar[str] = "seal"
+    """What generated texts call a message, the network and a signature."""
 
     enemy: Label = Field("the enemy", description="What the enemy is called.")
     traitor: Label = Field("traitor", description="What a traitor is called.")

@@ -86,6 +86,8 @@ class PageWords(Words):
     """`[words]`: the story's vocabulary."""
 
     letter: ClassVar[str] = "message"
+    road: ClassVar[str] = "network"
+    seal: ClassVar[str] = "signature"
 
 
 class WeatherTable(Table):

@@ -256,7 +256,7 @@ def test_the_spy_can_pass_a_letter_on_unchanged_or_leave_it_unsealed(check):
 
 
 def test_nobody_can_see_who_brought_an_anonymous_letter():
-    with pytest.raises(LevelErrors, match="this role does not know “sender”: check the seals"):
+    with pytest.raises(LevelErrors, match="this role does not know “sender”: check the signatures"):
         checked("open-sesame", 3, "keeper, on OPEN(text, seals):\n    if sender == Caesar: opened += 1")
 
 

@@ -99,7 +99,7 @@ def test_the_goals_record_can_only_be_added_to():
 
 def test_a_lieutenant_cannot_read_the_commanders_wish():
     text = "lieutenant, on dawn():\n    acts = WISH\nnight = 1"
-    assert mistake(text, "urn") == (2, "this role does not know “WISH”: learn it from a letter")
+    assert mistake(text, "urn") == (2, "this role does not know “WISH”: learn it from a message")
 
 
 def test_a_win_by_setting_what_the_goals_read_is_pointed_out():

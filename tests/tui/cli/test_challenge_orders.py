@@ -42,13 +42,13 @@ def test_a_failure_of_cards_has_its_cause_and_line(cli):
     assert (code, found["holds"], found["night"], found["goal"]) == (1, False, 4, "twice")
     assert "fainted while the ledger had no record" in found["cause"]
     assert text.splitlines()[found["line"] - 1] == "    listed |= {number}"
-    assert f"faints before line {found['line']}" in found["simplest"]
+    assert f"crashes before line {found['line']}" in found["simplest"]
 
 
 def test_free_code_gets_a_computed_cause_instead_of_a_diagnosis_for_cards(cli):
     found = json.loads(cli("paymaster", write(OWN), "--night", "4", "--json")[1])
     assert found["consequence"] == "Rider 1 has been paid more than once."
-    assert found["cause"].startswith("The clerk faints between “paid += (number,)” and “seen |= {number}”.")
+    assert found["cause"].startswith("The clerk crashes between “paid += (number,)” and “seen |= {number}”.")
 
 
 def test_a_win_names_the_lines_that_it_trusts(cli):
@@ -122,6 +122,6 @@ async def test_watch_checks_again_after_each_save(cli, tmp_path, monkeypatch, un
                 drawing = app.playback.slides[app.playback.index].board.scene.draw(RenderContext(80, 18))
                 seen += "".join(text for line in drawing.lines for text, _ in line)
             assert re.search(r"18 +paid \+= \(number,\)", seen)
-            assert "faints here" in seen
+            assert "crashes here" in seen
             save(OWN, app.poll, "o.txt")
             assert "Your orders hold in every run" in finished(app)

@@ -9,7 +9,7 @@ from typing import TextIO
 from engine.language.setup import Handlers
 from levels.cards.text.file import night_of, read_text
 from levels.cards.text.program import LIMITS, check
-from levels.cards.text.writing import assumptions, command_for, create, file_text
+from levels.cards.text.writing import assumptions, command_for, create, file_text, story_words
 from levels.course.archive import is_archive
 from levels.course.pack import open_pack
 from levels.format.campaign import file_of
@@ -47,7 +47,8 @@ def print_task(level: Level, number: int | None, *, as_json: bool, out: TextIO) 
         print_json({"challenge": level.id, "summary": level.title, "task": task}, out)
     else:
         start = f"Get started: {command_for(level, '--starter')} orders.txt --night {night.number}"
-        print(level.title, fill(task, _WIDTH), start, sep="\n\n", file=out)
+        texts = (fill(each, _WIDTH) for each in (task, story_words(level)) if each)
+        print(level.title, *texts, start, sep="\n\n", file=out)
     return 0
 
 

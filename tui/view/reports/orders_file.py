@@ -11,7 +11,7 @@ from levels.cards.explain.diagnosis import dropped_to_self
 from levels.cards.task import OrdersState
 from levels.cards.text.file import writable
 from levels.cards.text.program import Checked, CodeStep
-from levels.cards.text.writing import assumptions, literal
+from levels.cards.text.writing import assumptions, in_standard_terms, literal
 from levels.format.io.sanitize import clean
 from levels.format.orders.faults import bounds_text
 from levels.format.orders.night import Night
@@ -66,7 +66,7 @@ def effects(run: NightRun, step: int) -> Mapping[int, str]:
                 done.append(f"{verb} the {run.night.words.timer}")
         done += (f"sends {words} to {join_names(to)}" for words, to in receivers.items())
         done += (
-            f"{kind} to {run.name(reaction.process)} is dropped, as a letter to oneself" for kind in dropped
+            f"{kind} to {run.name(reaction.process)} is dropped, as a message to oneself" for kind in dropped
         )
         if done := done + (["stops"] if result.stopped else []):
             found[at] = "; ".join(done)
@@ -90,9 +90,9 @@ def _unread(run: NightRun, step: int) -> Iterator[str]:
 class Report:
     checked: Checked
 
-    @property
+    @cached_property
     def night(self) -> Night:
-        return self.checked.program.night
+        return in_standard_terms(self.checked.program.night)
 
     @cached_property
     def run(self) -> NightRun | None:
