@@ -54,7 +54,7 @@ def _letters(faults: FaultsTable, setup: Setup, words: Words) -> Iterator[str]:
 
 def _some_letters(most: int | str, scope: Sequence[str], fate: str, setup: Setup, words: Words) -> str:
     """As in "two letters from Anna may be lost"."""
-    letters, items = words.letter + "s" * (most != 1), [each.split() for each in scope]
+    letters, items = words.letter if most == 1 else f"{words.letter}s", [each.split() for each in scope]
     owners = [f"{words.names.get(each[0], each[0])}'s" for each in items if each[0] in setup.cast]
     of = "" if most == "any" else "of "
     groups = [f"{of}{join_names(owners)} {words.letter}s"] if owners else []
