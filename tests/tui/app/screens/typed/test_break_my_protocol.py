@@ -13,7 +13,7 @@ from levels.game.fooled import open_sent
 from levels.typed.puzzle import typed_puzzle_file
 from tests.levels.typed.samples import NAMES, text_of
 from tests.released.data import DATA
-from tests.soak import soak_except
+from tests.soak import larger, soak_except
 from tests.tui.app.screens.friend_helpers import line_in
 from tests.tui.app.screens.orders_keys import attack
 from tests.tui.app.screens.plain_helpers import typed
@@ -21,9 +21,12 @@ from tests.tui.app.screens.player import player
 
 WRONG = [each for each in NAMES if "-wrong-" in each and not each.startswith(("road", "oral"))]
 WRONG += ["road-wrong-waits-for-all", "road-wrong-promise-in-memory"]
+FURTHER = [each for each in WRONG if each.startswith("archive")][3:]
+"""Their pars take up to two minutes to find, and are reached with the same keys as the first three."""
+PLAYED = [each for each in WRONG if each not in FURTHER]
 
 
-@pytest.mark.parametrize("name", soak_except(WRONG, "first-page-wrong-no-memory"))
+@pytest.mark.parametrize("name", [*soak_except(PLAYED, "first-page-wrong-no-memory"), *larger(*FURTHER)])
 @pytest.mark.usefixtures("first_failure")
 async def test_the_par_is_reached_with_the_keys(name: str, tmp_path: Path) -> None:
     try:
