@@ -155,7 +155,7 @@ def test_a_long_run_refutes_giving_up_beyond_the_bounds():
 def test_a_win_within_bounds_says_so():
     text = " ".join(Report(checked("tries += 1", "tries", 4)).paragraphs())
     assert "Your orders hold in every run within the bounds" in text
-    assert "no writer sends more than 2 different letters of one kind" in text
+    assert "no writer sends more than 2 different messages of one kind" in text
 
 
 @pytest.mark.soak

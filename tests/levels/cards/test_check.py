@@ -242,7 +242,7 @@ def test_verdicts_with_letters_to_oneself_agree_with_the_second_method():
 @pytest.mark.parametrize(
     ("change", "night", "line"),
     [
-        (TO_SELF, 0, "call: sends COME to Bruno; YES to Anna is dropped, as a letter to oneself"),
+        (TO_SELF, 0, "call: sends COME to Bruno; YES to Anna is dropped, as a message to oneself"),
         (("[cards]", 'ignores = { COME = "True" }\n[cards]'), 0, "COME never reaches Bruno: Bruno ignores it"),
         (("", ""), 2, "COME never reaches Bruno: Bruno is dead by then"),
     ],
