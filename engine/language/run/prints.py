@@ -44,24 +44,24 @@ def printed(
     frame = _PrintingFrame(code, names)
     with suppress(CodeError):
         run_statements(frame)
-    log = frame.log[: len(machine.effects(process, state, event, given)[0])]  # A wrong `send` ends it earlier.
-    own = [(at, each) for at, each in enumerate(log) if not each.command]
-    found = [Printed(at, each.line, text) for at, each in own for text in each.arguments]
+    ran = len(machine.effects(process, state, event, given)[0])  # A wrong `send` ends it earlier.
+    # A loop that runs out of work leaves nothing in the log, so its output goes with the error.
+    found = [each._replace(at=min(each.at, len(frame.log))) for each in frame.output]
+    found = [each for each in found if each.at < ran]
     if len(found) > MAX_LINES:
         found[MAX_LINES:] = [found[MAX_LINES]._replace(text="(more output is left out)")]
     return found
 
 
 class _PrintingFrame(Frame):
-    """A frame that evaluates each `print`, and logs its lines as the `arguments` of its statement."""
+    """A frame that evaluates each `print`, and collects its lines as its `output`."""
 
     def __init__(self, code: Code, names: dict[str, Any]) -> None:
         super().__init__(code, names, None)
-        self._prints = 0
+        self.output: list[Printed] = []
 
     def show(self, call: Print, values: tuple[Any, ...] | None) -> None:
-        self._prints += 1
-        if self._prints > MAX_LINES + 1:
+        if len(self.output) > MAX_LINES:
             return
         try:
             with Frame(self.code, without_cells(self), None) as frame:
@@ -76,7 +76,7 @@ class _PrintingFrame(Frame):
             "".join(c if c.isprintable() else ascii(c)[1:-1] for c in each)
             for each in text.expandtabs().split("\n")
         )
-        self.log[-1] = self.log[-1]._replace(arguments=tuple(lines))
+        self.output += (Printed(len(self.log) - 1, self.log[-1].line, each) for each in lines)
 
 
 class _Printer:

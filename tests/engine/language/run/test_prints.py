@@ -80,3 +80,8 @@ def test_the_output_is_safe_and_bounded():
 @pytest.mark.parametrize("end", ["x = l[5]", "send('Nobody', word)", "stop()", "return"])
 def test_nothing_is_printed_after_a_handler_has_ended(end):
     assert output(f"print(1)\nif n: {end}\nprint(2)") == ["1"]
+
+
+def test_an_endless_loop_shows_what_it_printed():
+    found = output("print('before')\nwhile True:\n    n += 1\n    print(n)")
+    assert found == ["before", *map(str, range(8, 7 + MAX_LINES)), "(more output is left out)"]

@@ -1,1 +1,0 @@
-"""Finds the Python in a protocol that the language lacks, and writes the lines that would do the same."""
