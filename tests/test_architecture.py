@@ -127,7 +127,6 @@ def test_only_one_module_uses_the_private_parts_of_textual(sources):
 READS_OUTSIDE_TEXT = (
     # What a player or a student types.
     "engine/checker/by_hand/decisions.py",
-    "engine/language/parse/rewrites/finder.py",
     "engine/language/parse/outline.py",
     "levels/cards/text/file.py",
     "levels/format/clock_table.py",

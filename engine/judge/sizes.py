@@ -13,7 +13,7 @@ from engine.checker.replay.counterexample import Counterexample
 from engine.checker.search.edge_cases import edge_group
 from engine.checker.world.transitions import World
 from engine.language.parse.sharing.nodes import CellCall, CellTarget, Let
-from engine.language.parse.syntax import MAX_NUMBER, Action, Code, CodeError, Invoke
+from engine.language.parse.syntax import MAX_NUMBER, Action, Code, CodeError, Invoke, Walrus
 from engine.language.setup import FaultModel, Handlers, Setup, level_variables
 from engine.simulator.attacker import SetupGroup
 from engine.simulator.compiled import CompiledAttacker
@@ -229,7 +229,12 @@ def _sources(setup: Setup) -> list[tuple[str, ast.expr]]:
             case ast.Assign([ast.Tuple(targets)], ast.Tuple(values)) if len(targets) == len(values):
                 pairs = zip(targets, values, strict=True)
                 found += ((name, value) for target, value in pairs for name in _written(target))
-            case ast.Assign([target], value) | ast.For(target, value) | ast.comprehension(target, value):
+            case (
+                ast.Assign([target], value)
+                | ast.For(target, value)
+                | ast.comprehension(target, value)
+                | Walrus(target, value)
+            ):
                 found += ((name, value) for name in _written(target))
             case ast.AugAssign(target, op, value):
                 counted = ast.BinOp(target, op, ast.Constant(1))  # Whatever is added, the target counts it.

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final, cast
 
 from engine.language.library import FUNCTIONS
+from engine.language.parse.desugar.rewriter import desugared
 from engine.language.parse.expressions import Words
 from engine.language.parse.old_syntax import EarlierChecker
 from engine.language.parse.outline import STORES, Handler, Outline, outline_of
@@ -116,6 +117,10 @@ def program_of(text: str, setup: Setup, public: Collection[str], *, old_syntax: 
     language of 0.5.0 accepts. Raises `CodeError`.
     """
     outline = outline_of(text, setup.roles, events_of(setup), any_characters=old_syntax)
+    for each in outline.types:
+        if isinstance(each, ast.ClassDef) and each.name in (*public, *(event for _, event in outline.handlers)):
+            refuse(each, f"“{each.name}” already means something else: rename this class")
+    outline = desugared(outline)
     messages = _messages(outline, setup, public)
     roles, variables, cards = dict(setup.roles), {}, dict[str, tuple[Code, ...]]()
     warnings = set[tuple[int, str]]()

@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any, Final, NamedTuple
 
 from engine.language.parse.sharing.nodes import CellCall, CellTarget
-from engine.language.parse.syntax import Action, Code, CodeError, Invoke
+from engine.language.parse.syntax import Action, Code, CodeError, Invoke, Walrus
 from engine.language.program import Program
 from engine.language.run.interpreter import evaluate
 
@@ -117,8 +117,10 @@ def _temporaries(handler: Code) -> dict[str, ast.expr]:
     assignments = list[tuple[str, ast.expr]]()
     for node in handler.nodes:
         match node:
-            case ast.Assign([ast.Name(name) | CellTarget(then=ast.Name(name))], value) | ast.AugAssign(
-                ast.Name(name), _, value
+            case (
+                ast.Assign([ast.Name(name) | CellTarget(then=ast.Name(name))], value)
+                | ast.AugAssign(ast.Name(name), _, value)
+                | Walrus(ast.Name(name), value)
             ) if "." in name:
                 assignments.append((name, value))
             case Invoke():

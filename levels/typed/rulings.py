@@ -46,7 +46,7 @@ from levels.format.page.tables import NameTable
 from levels.format.verdict_store import VerdictStore
 from levels.stage.turns import Stopped
 from levels.typed.proofs import hidden_flaw, require_enough_steps, under_rule, weathers_earned
-from levels.typed.unsupported import unsupported_in, with_block
+from levels.typed.unsupported import unsupported_in
 
 MAX_CACHED: Final = 256
 LONGER: Final = 10
@@ -367,7 +367,7 @@ def rule_file(
     )
     if error := ruling.error:
         errors = [
-            replace(each, message="\n".join(with_block(mistake)) or each.message)
+            each
             for mistake in unsupported_in(page, ruling.text) or [error]
             for each in text.error(mistake.line, text.message_for(mistake, mistake.line)).errors
         ]

@@ -10,8 +10,8 @@ from textwrap import dedent
 from typing import Final
 
 from engine.language.parse import advice
-from engine.language.parse.outline import MAX_CHARACTERS
-from engine.language.parse.rewrites.finder import Refusal, refusals_in
+from engine.language.parse.outline import MAX_CHARACTERS, statements_of
+from engine.language.parse.refusals import refusals_in
 from engine.language.parse.syntax import CodeError
 from engine.language.program import program_of
 from levels.format.page.page import Page
@@ -19,24 +19,11 @@ from levels.format.page.page import Page
 _MAX_TRIES: Final = 60
 _MAX_PARTS: Final = 6
 _NO_METHOD: Final = "there is no method"
-_ADVICE: Final = (
-    *advice.NAMES.values(),
-    *advice.METHODS.values(),
-    *advice.CONSTRUCTS.values(),
-    advice.OTHER,
-    "there are no classes",
-    _NO_METHOD,
-    "give each name its value",
-)
+_ADVICE: Final = *advice.GENERAL, _NO_METHOD, "give each name its value"
 _ASSIGNMENT: Final = re.compile(r" *\w+ *(:[^=]*)?=(?!=)")
 _CHAIN: Final = re.compile(r" *(\w+ *=(?!=) *)+")
 _BLOCK: Final = re.compile(r" *(try|except|finally|with|if|elif|else|for|while)\b.*:\s*(#.*)?")
 _CONTINUATION: Final = re.compile(r"(except|finally|elif|else)\b|[)\]}]")
-
-
-def with_block(mistake: CodeError) -> list[str]:
-    """A message with the replacement below it; empty if the mistake's own message says it all."""
-    return mistake.with_block if isinstance(mistake, Refusal) else []
 
 
 @lru_cache(maxsize=4)
@@ -48,32 +35,21 @@ def unsupported_in(page: Page, text: str) -> list[CodeError]:
     own = next(_errors(page, text.split("\n"), 1), None)
     if own is None or len(text) > MAX_CHARACTERS:
         return []
-    refused = _refusals(text.split("\n"))
-    lines, numbers = dedent(text).split("\n"), list(range(1, text.count("\n") + 2))
-    for each in reversed(refused):
-        if each.code is not None:
-            lines[each.line - 1 : each.last] = each.code or [""]
-            numbers[each.line - 1 : each.last] = [each.line] * (len(each.code) or 1)
-    errors = _errors(page, lines, _MAX_TRIES if refused or _is_unsupported(own) else 0)
-    found: dict[tuple[int, str], CodeError] = {(each.line, str(each)): each for each in refused}
-    for error in errors:
-        key = numbers[error.line - 1], str(error)
-        remedies = [r for each in refused if each.line <= key[0] <= each.last for r in each.remedies]
-        if _is_unsupported(error):
-            is_covered = not _depth(lines[error.line - 1]) or _NO_METHOD in str(error)
-            is_news = not any(is_covered or each in str(error) for each in remedies)
-        else:
-            is_news = key == (own.line, str(own)) and not remedies
-        if is_news:
-            found.setdefault(key, type(error)(key[1], key[0]))
+    found = {(each.line, str(each)): each for each in _refusals(text.split("\n"))}
+    refused = {line for line, _ in found}
+    for error in _errors(page, dedent(text).split("\n"), _MAX_TRIES if found or _is_unsupported(own) else 0):
+        key = error.line, str(error)
+        is_vague = not _is_unsupported(error) or _NO_METHOD in str(error) or str(error) == advice.OTHER
+        if (_is_unsupported(error) or key == (own.line, str(own))) and not (is_vague and error.line in refused):
+            found.setdefault(key, error)
     return sorted(found.values(), key=lambda each: each.line)
 
 
-def _refusals(lines: list[str]) -> list[Refusal]:
+def _refusals(lines: list[str]) -> list[CodeError]:
     """Lines with a syntax error are left out."""
     for _ in range(_MAX_PARTS):
         try:
-            return refusals_in("\n".join(lines))
+            return list(refusals_in(statements_of("\n".join(lines))))
         except CodeError as error:
             at = min(error.line, len(lines)) - 1
             is_header = _depth(next(filter(str.strip, lines[at + 1 :]), "")) > _depth(lines[at])

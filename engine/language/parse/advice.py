@@ -1,13 +1,18 @@
 """Repairs or explains what people type and paste: odd characters, and habits from other languages."""
 
 import ast
+import builtins
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Final
+
+from engine.util.grammar import upper
 
 _SEND: Final = "write send(TO, MESSAGE, values…), where TO is a name, several names, or sender"
 _TIMER: Final = "call start_timer(), and put what follows under “on timer():”"
 _NO_CHANCE: Final = "there are no clocks or dice: use a counter, or “me”"
+_SORTED: Final = "keep a sorted list, with items.append(item), items.sort() and items.pop(0)"
+_NO_WAITING: Final = "a handler cannot wait: end it, and carry on in the handler of the answer"
 
 NAMES: Final[Mapping[str, str]] = {
     **dict.fromkeys(("true", "TRUE"), "write True"),
@@ -20,7 +25,6 @@ NAMES: Final[Mapping[str, str]] = {
     **dict.fromkeys(("float", "inf", "math"), "there are only whole numbers, so use //, or a large number"),
     "type": "write isinstance(x, int), or compare the value itself, as in x is None",
     "iter": "write next(iter(items)) in one piece, or use a for loop",
-    "deque": "use a list, with .append(item) and .pop(0)",
     "copy": "write items.copy()",
     "deepcopy": "write items.copy(), and copy what is inside too, as in [row.copy() for row in rows]",
     **dict.fromkeys(("broadcast", "reply", "send_to", "send_all", "sendall", "multicast"), _SEND),
@@ -40,8 +44,16 @@ NAMES: Final[Mapping[str, str]] = {
     "divmod": "write a // b and a % b",
     "stop_timer": "write cancel_timer()",
     "exit": "write return",
-    "defaultdict": "use {}, and write votes.setdefault(key, set()).add(item)",
-    "Counter": "use a list, and write votes.count(item)",
+    **dict.fromkeys(("heapq", "heappush", "heappop", "heapify", "bisect", "insort"), _SORTED),
+    **dict.fromkeys(("logging", "logger", "pprint"), "write print(…), whose text is shown at its step"),
+    **dict.fromkeys(("json", "pickle"), "messages and disk variables hold the values themselves"),
+    **dict.fromkeys(("sys", "maxsize"), "for a number that is larger than all others, write 10**9"),
+    **dict.fromkeys(("itertools", "functools", "reduce"), "write a loop or a comprehension"),
+    **dict.fromkeys(("asyncio", "threading", "queue", "socket"), _NO_WAITING),
+    **dict.fromkeys(("ord", "chr"), "for a process's number, write its .index in a sorted list of all names"),
+    **dict.fromkeys(("datetime", "secrets"), _NO_CHANCE),
+    **dict.fromkeys(("asdict", "astuple", "getattr"), "read each field by its name, as in entry.term"),
+    "OrderedDict": "use {}, and keep its keys in a list if their order matters",
 }
 
 REPLY_NAMES: Final = ("client", "respond", "answer", "send_reply", "response")
@@ -56,15 +68,13 @@ METHODS: Final[Mapping[str, str]] = {
     "equals": "compare with ==",
     "push": "write .append",
     "put": "write votes[key] = value",
-    "popleft": "write .pop(0)",
     "popitem": "write votes.pop(min(votes))",
     "fromkeys": "write dict.fromkeys(keys, value)",
-    "most_common": "write max(items, key=items.count)",
+    "most_common": "only a Counter has it, so write Counter(items).most_common(1)",
     "send": _SEND,
 }
 
 CONSTRUCTS: Final[Mapping[type | tuple[type, ...], str]] = {
-    (ast.Import, ast.ImportFrom): "there is nothing to import: delete this line",
     ast.FunctionDef: "define a helper function at the left margin, outside any heading: move this one left",
     ast.Div: "there are only whole numbers here: write //",
     (
@@ -78,14 +88,61 @@ CONSTRUCTS: Final[Mapping[type | tuple[type, ...], str]] = {
     ast.Invert: "there is no ~ in this homework: write (-1 - x) for ~x",
     ast.AnnAssign: "give this variable a value, as in: decision = None",
     ast.keyword: "give the values without names, since the kind of message is computed",
-    ast.NamedExpr: "there is no := here: assign on a line of its own",
-    ast.Match: "there is no “match” here: write if and elif",
+    ast.NamedExpr: "a level's code cannot assign with :=, so repeat the expression",
     (ast.Try, ast.Raise): "there are no exceptions here: test with if, and leave with return",
     ast.Lambda: "here, a lambda can only follow key=: define a helper function at the left margin",
-    (ast.Await, ast.Yield): "a handler cannot wait: end it, and carry on in the handler of the answer",
+    (ast.Await, ast.AsyncFor, ast.AsyncWith): _NO_WAITING,
+    ast.AsyncFunctionDef: "nothing can wait here: delete “async”, and write a heading for each event",
+    (ast.Yield, ast.YieldFrom): "there is no “yield” here: collect the items in a list, and return that",
+    ast.TemplateStr: "there are no t-strings here: write an f-string",
+    ast.ClassDef: "define a class at the left margin, outside any heading: move this one left",
+    ast.With: "there is no “with” here: no other code runs during a handler, so it needs no lock",
     ast.Attribute: "there are no attributes here: use an index such as pair[0], or a method with ()",
 }
 OTHER: Final = "this is not part of the language: use assignments, if, for, return and calls"
+CLASS: Final = (
+    "a class must be an Enum, a NamedTuple or a dataclass here: for a process, write headings instead"
+)
+METHOD: Final = "a class cannot have methods here: write a helper function that takes the object as a parameter"
+NO_VALUE: Final = "a function is no value here: choose with if or match, and call each function by its name"
+BUILTINS: Final = frozenset(each for each in vars(builtins) if each.islower())
+
+_PARAMETERS: Final = "a function has only plain parameters here: for any number of values, pass a list"
+_DECORATOR: Final = "a function cannot have a decorator here: delete this line"
+_MAIN: Final = "the game calls your handlers itself: delete this block"
+_OTHERWISE: Final = "write what it does with a loop, or in a helper function"
+_IMPORTS: Final = "only collections, dataclasses, enum and typing can be imported here"
+GENERAL: Final = (
+    *NAMES.values(), *METHODS.values(), *CONSTRUCTS.values(), OTHER, CLASS, METHOD, NO_VALUE, _PARAMETERS,
+    _DECORATOR, _MAIN, _OTHERWISE, _IMPORTS, "there are only whole numbers",
+)  # fmt: skip
+"""A message with one of these is about Python that the language lacks."""
+
+
+def about_function(name: str) -> str:
+    return f"there is no “{name[:60]}” here: {NAMES.get(name, _OTHERWISE)}"
+
+
+def about_import(module: str) -> str:
+    return f"{_IMPORTS}: delete this line" + (f". {upper(NAMES[module])}" if module in NAMES else "")
+
+
+def about_float(number: float) -> str:
+    is_whole = number.is_integer() and number <= 10**9
+    return f"there are only whole numbers here: write {int(number) if is_whole else 'a fraction as n * 2 // 3'}"
+
+
+def about_definition(helper: ast.FunctionDef) -> Iterator[tuple[ast.AST, str]]:
+    yield from ((each, _DECORATOR) for each in helper.decorator_list)
+    if (given := helper.args).vararg or given.kwarg or given.kwonlyargs or given.posonlyargs:
+        yield helper, _PARAMETERS
+
+
+def at_the_margin(node: ast.stmt) -> str:
+    """The advice for a statement outside any heading, if indenting it would not help."""
+    if isinstance(node, ast.If) and "__name__" in (getattr(each, "id", "") for each in ast.walk(node.test)):
+        return _MAIN
+    return CONSTRUCTS[ast.AsyncFunctionDef] if isinstance(node, ast.AsyncFunctionDef) else ""
 
 
 # Repairs and explains what people type or paste, for cards, order files and protocols alike.
@@ -127,6 +184,8 @@ def straightened(text: str) -> str:
 
 
 def syntax_message(error: SyntaxError, line: str) -> str:
+    if "only supported in Python" in error.msg:
+        return "this syntax is newer than Python 3.14: write it the earlier way"
     code = _STRING_OR_COMMENT.sub("", line).strip()
     habits = (text for pattern, text in _HABITS.items() if re.search(pattern, code))
     known = (text for start, text in _PYTHON_ERRORS.items() if error.msg.startswith(start))

@@ -7,6 +7,7 @@ from typing import Final
 
 from engine.language.library import ARGUMENTS, CHANGES, FIND_SIGNER, FUNCTIONS, MAKE_SIGNATURE, QUERIES, TYPES
 from engine.language.parse import advice
+from engine.language.parse.desugar.templates import Builtin
 from engine.language.parse.expressions import (
     ExpressionChecker,
     Scope,
@@ -30,6 +31,8 @@ class CallChecker(ExpressionChecker):
     """Checks calls, and inlines a helper's body at each call of it. Its methods raise `CodeError`."""
 
     def _call(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
+        if isinstance(call.func, Builtin):
+            return self._builtin(call, name, scope)
         if name in ("send", "print", *self._words.outputs, *self._words.commands):
             refuse(call, f"{name}() has no result: call it on a line of its own")
         if self._is_value(name, scope):
@@ -57,6 +60,9 @@ class CallChecker(ExpressionChecker):
                 "define it with def",
                 listed=known,
             )
+        return self._builtin(call, name, scope)
+
+    def _builtin(self, call: ast.Call, name: str, scope: Scope) -> ast.expr:
         options = []
         for each in call.keywords:
             if name == "dict":
@@ -144,8 +150,8 @@ class CallChecker(ExpressionChecker):
 
     def _invoke(self, call: ast.Call, helper: ast.FunctionDef, scope: Scope) -> Invoke:
         given, inner = helper.args, self._inside(call, helper.name, scope)
-        if given.vararg or given.kwarg or given.kwonlyargs or given.posonlyargs or helper.decorator_list:
-            refuse(helper, "give this function plain parameters, as in: def is_quorum(votes):")
+        for node, remedy in advice.about_definition(helper):
+            refuse(node, remedy)
         if "self" in (names := [each.arg for each in given.args]):
             refuse(helper, "remove “self”: a helper function can use the process's variables by their names")
         message = "a default must be a plain value, such as None: compute the rest in the function"

@@ -15,9 +15,20 @@ from typing import Any, Final, NoReturn
 
 from engine.language.library import CHANGES, NO_ORDER, OPERATORS, QUERIES, TYPES
 from engine.language.parse import advice
+from engine.language.parse.desugar.templates import Steps
 from engine.language.parse.outline import Outline
 from engine.language.parse.portable import is_printable
-from engine.language.parse.syntax import MAX_DEPTH, MAX_NUMBER, MAX_SIZE, PLAIN, Invoke, refuse, refuse_unknown
+from engine.language.parse.syntax import (
+    MAX_DEPTH,
+    MAX_NUMBER,
+    MAX_SIZE,
+    PLAIN,
+    Invoke,
+    IsInstance,
+    Walrus,
+    refuse,
+    refuse_unknown,
+)
 from engine.language.parse.views import as_in_python
 from engine.language.setup import REPLY, Output
 
@@ -112,8 +123,8 @@ class ExpressionChecker(ABC):
 
     def _expression(self, node: ast.AST, scope: Scope) -> ast.expr:
         match node:
-            case ast.Constant(float()):
-                refuse(node, "there are only whole numbers here: use // to divide")
+            case ast.Constant(float(number)):
+                refuse(node, advice.about_float(number))
             case ast.Constant(value):
                 is_text = isinstance(value, str) and len(value) <= MAX_SIZE and is_printable(value)
                 if not (value is None or is_text or (isinstance(value, int) and value <= MAX_NUMBER)):
@@ -121,10 +132,17 @@ class ExpressionChecker(ABC):
                 return node
             case ast.Name(name):
                 return self._name(node, name, scope)
+            case IsInstance():
+                return IsInstance(self._value(node.value, scope), node.types)
+            case Steps(parts):
+                steps = ast.Tuple([*self._values(parts, scope), ast.Constant(None)])
+                return ast.Subscript(at(node, steps), ast.Constant(len(parts)))
             case ast.Call(ast.Name(name)):
                 return self._call(node, name, scope)
             case ast.Call(ast.Attribute(owner, name)):
                 return self._method(node, owner, name, scope)
+            case ast.Call():
+                refuse(node, advice.NO_VALUE)
             case ast.GeneratorExp() | ast.ListComp() | ast.SetComp() | ast.DictComp():
                 return self._comprehension(node, scope)
             case ast.JoinedStr(parts):
@@ -198,7 +216,7 @@ class ExpressionChecker(ABC):
         if name in self._words.outputs:
             refuse(node, f"an output cannot be read back: set a variable of your own when you call {name}()")
         if name in self._outline.helpers:
-            refuse(node, f"to call it, add brackets: {name}()")
+            refuse(node, f"{advice.NO_VALUE}, as in {name}()")
         for each in self._outline.variables:
             if each.name == name and each.role == self._words.role:
                 refuse(node, f"“{name}” has no value yet: the disk comes first, and then memory, line by line")
@@ -265,8 +283,8 @@ def at[N: ast.AST](place: ast.AST, node: N) -> N:
 
 
 def has_effect(node: ast.AST) -> bool:
-    """Whether a checked node is a call that may change something."""
-    return isinstance(node, Invoke) or getattr(getattr(node, "func", None), "attr", "") in CHANGES
+    """Whether a checked node is a call that may change something, or `:=`."""
+    return isinstance(node, Invoke | Walrus) or getattr(getattr(node, "func", None), "attr", "") in CHANGES
 
 
 def has_star(nodes: Iterable[ast.AST]) -> bool:
@@ -296,8 +314,8 @@ def checked_operator[N: ast.AST](operator: N, place: ast.AST) -> N:
 def refuse_name(
     node: ast.AST, what: str, name: str, known: Iterable[str], other: str, listed: Iterable[str] | None = None
 ) -> NoReturn:
-    if name in advice.NAMES:
-        refuse(node, f"there is no “{name}” here: {advice.NAMES[name]}")
+    if name in advice.NAMES or (what == "function" and name in advice.BUILTINS):
+        refuse(node, advice.about_function(name))
     refuse_unknown(node, what, name, known, other, listed)
 
 

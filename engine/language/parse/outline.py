@@ -21,6 +21,8 @@ HEADING: Final = re.compile(
     r"(?:(?P<role>\w+)(?:\s*[,.:]\s*|\s+))??"
     r"(?:(?P<store>memory|disk)|on[\s_]+(?P<event>\w+)\s*(?:\((?P<fields>[^)]*)\))?)\s*(?:->\s*None\s*)?:(?P<rest>.*)"
 )
+_OUTSIDE_BRACKETS: Final = re.compile(r",(?![^:]*\])")
+"""A comma between two values of a heading, unlike that in `clock: dict[str, int]`."""
 _LIKE_A_HANDLER: Final = re.compile(
     r"(?i:(on|handle|receive)(_.*)?|start|restart|timer|timeout|main|run)|on[A-Z].*"
 )
@@ -48,10 +50,19 @@ class Declaration(NamedTuple):
 
 @dataclass
 class Outline:
+    """`types` has the imports, the classes and the aliases of types."""
+
     variables: list[Declaration] = field(default_factory=list)
     handlers: dict[HandlerId, Handler] = field(default_factory=dict)
     helpers: dict[str, ast.FunctionDef] = field(default_factory=dict)
     constants: dict[str, ast.expr] = field(default_factory=dict)
+    types: list[ast.stmt] = field(default_factory=list)
+
+    def walk(self) -> Iterator[ast.AST]:
+        bodies = (node for each in self.handlers.values() for node in each.body)
+        values = (*(each.value for each in self.variables), *self.constants.values())
+        for node in (*self.types, *values, *self.helpers.values(), *bodies):
+            yield from ast.walk(node)
 
 
 def outline_of(
@@ -81,20 +92,26 @@ def outline_of(
                 )
             case ast.FunctionDef(name):
                 outline.helpers[name] = node
+            case ast.Import() | ast.ImportFrom() | ast.ClassDef() | ast.TypeAlias():
+                outline.types.append(node)
+            case ast.Assign([ast.Name(name)]) | ast.AnnAssign(ast.Name(name)) if _may_be_a_type(name, node):
+                outline.types.append(node)
             case ast.Assign() | ast.AnnAssign():
                 _add_constants(outline, node, next(iter(roles)))
-            case ast.Import() | ast.ImportFrom():
-                refuse(node, "there is nothing to import: delete this line")
-            case ast.ClassDef(body=body) if not any(isinstance(each, ast.FunctionDef) for each in body):
-                refuse(node, "there are no classes: use a tuple, as in (rank, value), or a dictionary")
-            case ast.ClassDef():
-                refuse(node, f"there are no classes: write a heading for each event, such as {example}")
+            case _ if remedy := advice.at_the_margin(node):
+                refuse(node, remedy)
             case ast.Expr(ast.Constant(str())):
                 pass
             case _:
                 refuse(node, f"indent this line, under a heading such as {example}")
     _check_unused(outline, nodes, example, events)
     return outline
+
+
+def _may_be_a_type(name: str, node: ast.Assign | ast.AnnAssign) -> bool:
+    maker = getattr(node.value, "func", None)
+    is_made = getattr(maker, "id", getattr(maker, "attr", "")) in ("namedtuple", "NamedTuple", "Enum")
+    return is_made or (name[0].isupper() and not name.isupper())
 
 
 def _add_constants(outline: Outline, node: ast.stmt, role: str) -> None:
@@ -125,10 +142,15 @@ def _check_unused(outline: Outline, nodes: Iterable[ast.AST], example: str, even
             raise CodeError(message, handler.line)
 
 
+def statements_of(text: str) -> list[ast.stmt]:
+    """A protocol as Python, with each heading replaced by an `if`. Raises `CodeError`."""
+    return parse_python("\n".join(_as_python(dedent(straightened(text)).split("\n"))))
+
+
 def _parsed(lines: list[str], roles: Collection[str], example: str, any_characters: bool) -> list[ast.stmt]:
     """Parses a protocol's lines as Python, with each heading replaced by an `if`."""
     try:
-        return parse_python("\n".join(as_python(lines)), any_characters=any_characters)
+        return parse_python("\n".join(_as_python(lines)), any_characters=any_characters)
     except CodeError as error:
         message, line = str(error), lines[error.line - 1]
         if line.startswith(" ") and HEADING.fullmatch(line.strip().removesuffix(":") + ":"):
@@ -140,7 +162,7 @@ def _parsed(lines: list[str], roles: Collection[str], example: str, any_characte
         raise type(error)(message, error.line) from None
 
 
-def as_python(lines: list[str]) -> Iterator[str]:
+def _as_python(lines: list[str]) -> Iterator[str]:
     for at, line in enumerate(lines, 1):
         if not (heading := HEADING.fullmatch(line)):
             yield line
@@ -185,9 +207,8 @@ def _add_section(
         kind = f"a message's name in CAPITALS, as in “{role}, on {event[:60].upper()}(…):”"
         remedy = f"did you mean “{close[0]}”?" if close else f"write {', '.join(events)}, or {kind}"
         refuse(node, f"there is no event “{event[:60]}” here: {remedy}")
-    fields = tuple(
-        each.partition(":")[0].strip() for each in (heading["fields"] or "").split(",") if each.strip()
-    )
+    listed = _OUTSIDE_BRACKETS.split(heading["fields"] or "")
+    fields = tuple(each.partition(":")[0].strip() for each in listed if each.strip())
     if fields and event in events and not (REQUEST in events and event in (*CLIENT_EVENTS, TIMER)):
         refuse(node, f"this event has no values: write “{role}, on {event}():”")
     for name in fields:
@@ -213,9 +234,10 @@ def _declared(body: Iterable[ast.stmt], otherwise: str) -> Iterator[tuple[str, a
         match node:
             case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, ast.expr() as value):
                 yield name, value
-            case ast.Assign([ast.Tuple(names)], ast.Tuple(values)) if len(names) == len(values):
-                pairs = (ast.Assign([each], value) for each, value in zip(names, values, strict=True))
-                yield from _declared((ast.copy_location(each, node) for each in pairs), otherwise)
+            case ast.Assign([ast.Tuple() | ast.List() as names], value):
+                yield from _declared(
+                    (ast.copy_location(each, node) for each in _unpacked(names, value)), otherwise
+                )
             case ast.Assign([ast.Attribute(ast.Name("self"))]):
                 refuse(node, advice.NAMES["self"])
             case ast.Assign([_, _, *_]):
@@ -226,3 +248,20 @@ def _declared(body: Iterable[ast.stmt], otherwise: str) -> Iterator[tuple[str, a
                 pass
             case _:
                 refuse(node, otherwise)
+
+
+def _unpacked(names: ast.Tuple | ast.List, value: ast.expr) -> Iterator[ast.stmt]:
+    """An assignment for each name. Unless the items are known, each name unpacks the value on its own."""
+    items = getattr(value, "elts", []) if isinstance(value, ast.Tuple | ast.List) else []
+    match value:
+        case ast.Call(ast.Name("range"), [*bounds], []) if 0 < len(bounds) < 3:
+            if all(type(getattr(each, "value", None)) is int for each in bounds):
+                numbers = range(*map(ast.literal_eval, bounds))[: len(names.elts) + 1]
+                items = [ast.copy_location(ast.Constant(each), value) for each in numbers]
+    if len(items) == len(names.elts) and not any(isinstance(e, ast.Starred) for e in (*items, *names.elts)):
+        yield from (ast.Assign([name], item) for name, item in zip(names.elts, items, strict=True))
+        return
+    for name in (each.id for each in ast.walk(names) if isinstance(each, ast.Name)):
+        every = ast.ListComp(ast.Name(name), [ast.comprehension(names, ast.List([value]), [], 0)])
+        first = ast.fix_missing_locations(ast.copy_location(ast.Subscript(every, ast.Constant(0)), value))
+        yield ast.Assign([ast.Name(name)], first)

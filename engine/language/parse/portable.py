@@ -1,13 +1,12 @@
 """Parses Python the same way on every supported version, so that a grader accepts what a student's game did.
 
-The grammar is that of 3.11, with the f-strings of 3.12 (PEP 701), which can reuse their quotes inside braces.
-Python's own parser never sees an f-string: each is replaced by a marker, and parsed here.
+The grammar is that of 3.14. Python's own parser never sees an f-string: each is replaced by a marker, and
+parsed here.
 """
 
 import ast
 import hashlib
 import re
-from collections.abc import Callable
 from itertools import groupby
 from typing import Final, NoReturn
 from unicodedata import category, ucd_3_2_0
@@ -43,23 +42,6 @@ def parse(source: str, any_characters: bool = False) -> list[ast.stmt]:
     return _Source(source, any_characters).parse()
 
 
-def columns_in(source: str) -> Callable[[int, int], int]:
-    """For source that parses: a function from a node's line and offset to its column in the source.
-
-    An offset counts bytes, in a text whose f-strings are markers. It means nothing inside an f-string.
-    """
-    (parser := _Source(source)).parse()
-    lines = parser.marked.split("\n")
-
-    def column(line: int, offset: int) -> int:
-        at = sum(len(each) + 1 for each in lines[: line - 1]) + len(lines[line - 1].encode()[:offset].decode())
-        marked, own = max(each for each in parser.marker_ends if each[0] <= at)
-        at += own - marked
-        return at - source.rfind("\n", 0, at) - 1
-
-    return column
-
-
 def is_printable(text: str) -> bool:
     """Like `str.isprintable`, but also true of the characters that are newer than this Python."""
     return text.isprintable() or all(each == " " or category(each) not in _UNPRINTABLE for each in text)
@@ -78,23 +60,20 @@ class _Source:
     def __init__(self, text: str, any_characters: bool = False, first: int = 1, depth: int = 0) -> None:
         self._text, self._any_characters, self._first, self._depth = text, any_characters, first, depth
         self._at = 0
-        self.marked, self.marker_ends = "", [(0, 0)]
-        """The text that Python has parsed, and where each marker ends, there and in the source."""
 
     def parse(self) -> list[ast.stmt]:
         marker = hashlib.sha256(self._text.encode(errors="replace")).hexdigest()
-        self.marked, f_strings, copied = "\n" * (self._first - 1), list[list[ast.expr]](), 0
+        marked, f_strings, copied = "\n" * (self._first - 1), list[list[ast.expr]](), 0
         while token := self._token():
             if not token["quote"] or (parts := self._string(token)) is None:
                 continue
             line_breaks = "\n" * self._text.count("\n", token.start(), self._at)
             stand_in = f'u"""{marker}{len(f_strings)}{line_breaks}{marker}"""'
-            self.marked += self._text[copied : token.start()] + stand_in
-            self.marker_ends.append((len(self.marked), self._at))
+            marked += self._text[copied : token.start()] + stand_in
             f_strings.append(parts)
             copied = self._at
-        self.marked += self._text[copied:]
-        tree = ast.parse(self.marked, feature_version=(3, 11))
+        marked += self._text[copied:]
+        tree = ast.parse(marked, feature_version=(3, 14))
         _check_depth(tree)
         return (_Markers(marker, f_strings).visit(tree) if f_strings else tree).body
 

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from engine.language.library import CHANGES
 from engine.language.parse.calls import CallChecker
+from engine.language.parse.desugar.templates import Steps
 from engine.language.parse.expressions import (
     Scope,
     at,
@@ -18,7 +19,7 @@ from engine.language.parse.expressions import (
     simpler_statements,
 )
 from engine.language.parse.outline import Handler
-from engine.language.parse.syntax import Action, Print, refuse
+from engine.language.parse.syntax import Action, Print, Walrus, refuse
 from engine.language.parse.views import (
     Extend,
     as_set,
@@ -124,6 +125,19 @@ class Checker(CallChecker):
                 return node
         return refuse_construct(node, node)
 
+    def _expression(self, node: ast.AST, scope: Scope) -> ast.expr:
+        if not isinstance(node, ast.NamedExpr):
+            return super()._expression(node, scope)
+        if node.target.id in scope.bound:
+            refuse(node, f"“{node.target.id}” is the variable of a comprehension: use another name before :=")
+        value = self._stored(node.value, scope)
+        return Walrus(self._target(node.target, scope), value)
+
+    def _stored(self, value: ast.expr, scope: Scope) -> ast.expr:
+        if isinstance(value, ast.GeneratorExp):
+            refuse(value, "a generator cannot be stored here: write a list, with [ and ]")
+        return self._value(value, scope)
+
     def _condition(self, node: ast.expr, scope: Scope) -> ast.expr:
         check_conditions(node)
         return self._value(node, scope)
@@ -138,9 +152,7 @@ class Checker(CallChecker):
         return checked
 
     def _assignment(self, targets: list[ast.expr], value: ast.expr, scope: Scope) -> ast.stmt:
-        if isinstance(value, ast.GeneratorExp):
-            refuse(value, "a generator cannot be stored here: write a list, with [ and ]")
-        checked, first = self._value(value, scope), targets[0]
+        checked, first = self._stored(value, scope), targets[0]
         if isinstance(first, ast.Name) and first.id not in ("_", *scope.locals, *self._names):
             scope.unread[first.id] = first
         if (view := view_name(value)) and root_of(first) in set(self._words.variables) - scope.locals:
@@ -195,7 +207,9 @@ class Checker(CallChecker):
                 refuse(node, "nothing reads this generator, so it never runs: write a for loop")
             case ast.Constant():
                 return ast.Pass()
-            case ast.Name(name) if name in self._commands:
+            case Steps():
+                return ast.Expr(self._value(node, scope))
+            case ast.Name(name) if name in (*self._commands, *self._outline.helpers):
                 refuse(node, f"to call it, add brackets: {name}()")
         value = self._value(node, scope)
         if not has_effect(value):
@@ -231,9 +245,9 @@ class Checker(CallChecker):
         Nothing else matters to a search. The rest is checked when its output is shown.
         """
         calls = [each.func for each in ast.walk(call) if isinstance(each, ast.Call)]
-        if _names(calls) & self._outline.helpers.keys() or CHANGES & {
-            getattr(each, "attr", "") for each in calls
-        }:
+        changes = CHANGES & {getattr(each, "attr", "") for each in calls}
+        assigns = any(isinstance(each, ast.NamedExpr) for each in ast.walk(call))
+        if changes or assigns or _names(calls) & self._outline.helpers.keys():
             statement: ast.stmt = ast.Expr(ast.Tuple(self._items(arguments, scope)))
         else:
             _mark_read(arguments, scope)

@@ -178,6 +178,19 @@ class Invoke(ast.expr):
         ) -> None: ...
 
 
+class Walrus(ast.expr):
+    """In a typed protocol, `:=`. In a checked tree, `ast.NamedExpr` is the use of a constant."""
+
+    _field_types: ClassVar = {"target": ast.expr, "value": ast.expr}
+    _fields = __match_args__ = ("target", "value")
+    target: ast.expr
+    value: ast.expr
+
+    if TYPE_CHECKING:
+
+        def __init__(self, target: ast.expr, value: ast.expr) -> None: ...
+
+
 class IsInstance(ast.expr):
     """In a typed protocol, a call of `isinstance`, with the names of its types."""
 

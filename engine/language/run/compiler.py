@@ -15,7 +15,7 @@ from typing import Any, Final
 from engine.language.library import CHANGES, FUNCTIONS, OPERATORS, TYPES
 from engine.language.parse.expressions import has_star
 from engine.language.parse.sharing.nodes import CellCall, CellTarget, Let, LoadCells
-from engine.language.parse.syntax import MAX_NUMBER, Action, CodeError, Invoke, IsInstance
+from engine.language.parse.syntax import MAX_NUMBER, Action, CodeError, Invoke, IsInstance, Walrus
 from engine.language.parse.views import Extend
 from engine.language.run import cells, operations
 from engine.language.run.call_frame import FREE_TEXT, Frame, Statement, Stop
@@ -280,6 +280,9 @@ class Compiler(FunctionWriter):
                 return self._call(node)
             case Invoke():
                 return self._invoke(node)
+            case Walrus(target, value):
+                self._store(target, found := self.value(value))
+                return found
             case ast.Slice(lower, upper, step):
                 bounds = (each or ast.Constant(None) for each in (lower, upper, step))
                 return self.call(slice, self._values(bounds))

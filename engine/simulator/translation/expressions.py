@@ -11,7 +11,7 @@ from engine.checker.world.state import Numbering
 from engine.language.library import CHANGES
 from engine.language.parse.expressions import has_star
 from engine.language.parse.sharing.nodes import CellCall, CellTarget, Let
-from engine.language.parse.syntax import Invoke, IsInstance
+from engine.language.parse.syntax import Invoke, IsInstance, Walrus
 from engine.language.parse.views import Extend
 
 OPERATORS: Final[Mapping[type, str]] = {
@@ -140,6 +140,9 @@ class ExpressionWriter(ABC):
                 return self._method_call(owner, name, arguments)
             case Invoke():
                 return self._invoke(node)
+            case Walrus(target, value):
+                found = self._temporary()
+                return _sequence([f"{found} = {self.value(value)}", self.store(target, found), found])
             case IsInstance():
                 kinds = self._tables.define(str([_KINDS[each] for each in node.types]))
                 return self._call("isInstance", self.value(node.value), kinds)

@@ -1,6 +1,9 @@
 """Runs a protocol's handlers in the game's interpreter, and in Python for comparison."""
 
 import re
+from collections import deque
+from dataclasses import is_dataclass
+from enum import Enum
 from textwrap import dedent, indent
 from typing import Any
 
@@ -61,8 +64,14 @@ def _block(code: str) -> str:
 
 
 def _frozen(value: Any) -> Any:
+    if isinstance(value, Enum):
+        return value.value if isinstance(value, int | str) else str(value)
+    if is_dataclass(value):
+        if value.__dataclass_params__.order:
+            return tuple(map(_frozen, vars(value).values()))
+        return _frozen({"class": type(value).__name__, **vars(value)})
     if isinstance(value, dict):
-        return FrozenDict({key: _frozen(item) for key, item in value.items()})
-    if isinstance(value, list | tuple):
+        return FrozenDict({_frozen(key): _frozen(item) for key, item in value.items()})
+    if isinstance(value, list | tuple | deque):
         return tuple(map(_frozen, value))
-    return frozenset(value) if isinstance(value, set) else value
+    return frozenset(map(_frozen, value)) if isinstance(value, set | frozenset) else value

@@ -130,12 +130,145 @@ BLOCKS = [
 ]  # fmt: skip
 
 
-def program(seed: int) -> tuple[str, str, str, str]:
+# More of the same, with `match`, `:=`, classes and the types of `collections`.
+MODERN_MEMORY = (
+    "tally = Counter([0, 0, 1]); other = Counter(); by_key = defaultdict(list); sums = defaultdict(int); "
+    "nested = defaultdict(lambda: defaultdict(set)); line = deque([3]); recent = deque([1], maxlen=2); "
+    "role = Role.LOW; phase = Phase.ONE; last = Entry(1, [2]); vote = Vote(0, 1); ballot = Ballot(0); "
+    "slot = Slot(1); box = set(); history = [Entry(0, [])]"
+)
+MODERN_HELPERS = """\
+import collections
+from collections import Counter, defaultdict, deque, namedtuple
+from dataclasses import dataclass, field, replace
+from enum import Enum, IntEnum, auto
+from typing import NamedTuple
+type Log = list[int]
+Table = dict[str, int]
+NONE, SOME, MANY = range(3)
+FIRST, *REST = [4, 5, 6]
+class Role(Enum):
+    LOW = auto()
+    TOP = auto()
+    BEST = 2
+class Phase(IntEnum):
+    ONE = 1
+    TWO = 2
+class Entry(NamedTuple):
+    term: int
+    log: Log
+    role: Role = Role.LOW
+Vote = namedtuple("Vote", "voter term")
+@dataclass(frozen=True)
+class Ballot:
+    term: int
+    role: Role = Role.TOP
+@dataclass(frozen=True)
+class Refusal:
+    term: int
+    role: Role = Role.TOP
+@dataclass(frozen=True, order=True)
+class Rank:
+    number: int
+    owner: int = 0
+@dataclass
+class Slot:
+    at: int
+    seen: set = field(default_factory=set)
+    counts: Counter = field(default_factory=Counter)
+def bump(counter, key):
+    counter[key] += 1
+    return counter[key]
+def latest(entries):
+    return max(entries, key=lambda each: each.term)
+"""
+MODERN_FORMS = {
+    "int": [
+        "<counter>[<int>]", "sums[<int>]", "<counter>.total() % 9", "len(<counter>)", "len(by_key)",
+        "<role>.value", "<phase>.value", "(<phase> + 1)", "<entry>.term", "<vote>.term", "<ballot>.term",
+        "<slot>.at", "(i := <int>)", "(n := <int>)", "bump(<counter>, <key>)", "len(<deque>)", "MANY", "FIRST",
+        "max(Rank(<int>), Rank(owner=1, number=2)).owner", "len(<role>.name)", "len(nested[<key>])",
+        "REST[<key>]", "len(sums)",
+    ],
+    "bool": [
+        "<role> is <role>", "<role> in (Role.LOW, None)", "<counter> == <counter>", "<counter> <= <counter>",
+        "<counter> > <counter>", "<ballot> == <ballot>", "<ballot> in box", "<phase> < <phase>", "<deque>",
+        "isinstance(<thing>, Ballot)", "isinstance(<thing>, (Role, Entry, set))", "<vote> == (0, 1)",
+        "(item := <list>) and item[0]", "any((group := x) for x in [<set>, <set>])", "<key> in by_key",
+    ],
+    "list": [
+        "by_key[<key>]", "<entry>.log", "(item := <list>)", "list(<deque>)", "sorted(<counter>.elements())",
+        "[count for _, count in <counter>.most_common(2)]", "[each.value for each in Role]", "<entry>[1]",
+        "[i for x in <list> if (i := x + 1) > 1]", "[each.term for each in history]",
+    ],
+    "set": ["nested[<key>][<int>]", "<slot>.seen", "(group := <set>)", "{each.term for each in box}"],
+    "list name": ["by_key[<key>]"],
+    "set name": ["nested[<key>][<key>]", "slot.seen"],
+}  # fmt: skip
+MODERN_GRAMMAR = {
+    "counter": (
+        ["tally", "other"],
+        ["Counter(<list>)", "Counter(<dict>)", "Counter(x for x in <set>)", "<slot>.counts", "<counter>.copy()",
+         "(<counter> + <counter>)", "(<counter> - <counter>)", "(<counter> | <counter>)",
+         "(<counter> & <counter>)", "collections.Counter(<counter>)"],
+    ),
+    "counter name": (["tally", "other", "slot.counts"], []),
+    "deque": (["line", "recent"], ["deque(<list>)", "deque(<list>, 2)"]),
+    "deque name": (["line", "recent"], []),
+    "role": (
+        ["role", "Role.LOW", "Role.BEST"],
+        ["Role(<key> + 1)", 'Role["TOP"]', "<entry>.role", "<ballot>.role"],
+    ),
+    "phase": (["phase", "Phase.TWO"], ["Phase(<key> + 1)"]),
+    "entry": (
+        ["last", "history[-1]"],
+        ["Entry(<int>, <list>)", "Entry(0, role=<role>, log=<list>)", "<entry>._replace(term=<int>)",
+         "latest(history)", "Entry(*<entry>)"],
+    ),
+    "vote": (["vote"], ["Vote(<int>, term=<int>)", "<vote>._replace(voter=2)"]),
+    "ballot": (["ballot"], ["Ballot(<int>, <role>)", "Refusal(<int>)", "replace(<ballot>, term=<int>)"]),
+    "slot": (["slot"], ["Slot(<int>)", "Slot(0, <set>)"]),
+    "thing": (["None", "n"], ["<ballot>", "<role>", "<entry>", "<vote>", "<set>"]),
+    "subject": (["n", "path"], ["<int>", "<list>", "<dict>", "(<int>, <list>)", "<rows>", "<role>"]),
+    "pattern": (
+        ["0", "1 | 2", "None", "[]", "Role.LOW", "Phase.TWO"],
+        ["[i]", "[1, *item]", "[*_, 2]", "(int(i), [*item])", "{0: int() as i}", "[0, int(i)] | [int(i), _]",
+         "[list(item), *_]", "{1: 2, **counts}"],
+    ),
+}  # fmt: skip
+MODERN_STATEMENTS = [
+    "<counter name>[<int>] += <int>", "<counter name>[<key>] -= 1", "sums[<int>] += <int>", "other = <counter>",
+    "<counter name>.update(<list>)", "<counter name>.subtract(<counter>)", "del <counter name>[<int>]",
+    "<counter name> |= <counter>", "<counter name> += <counter>", "tally = <counter>",
+    "by_key.pop(<key>, None)",
+    "<deque name>.append(<int>)", "<deque name>.appendleft(<int>)", "<deque name>.extend(<list>)",
+    "<deque name>.extendleft(<list>)", "<deque name>.rotate(<int> - 1)", "<deque name> += <list>",
+    "if recent: out.append(recent.popleft())", "[recent.append(x) for x in <list>]", "role = <role>",
+    "phase = <phase>", "last = <entry>", "vote = <vote>", "ballot = <ballot>", "slot = <slot>",
+    "box.add(<ballot>)", "history.append(<entry>)", "slot.at += <int>", "n, item, role = <entry>",
+    "out.append(dict(<counter>))", "out.append(f'{<role>}')", "out.append(<ballot>)",
+    "match <subject>:\n    case <pattern>: out.append(1)\n    case <pattern> if <bool>: out.append(2)\n"
+    "    case _: out.append(3)",
+    "match <thing>:\n    case Ballot(i, Role.TOP): out.append(i)\n"
+    "    case Entry(log=item) if item: item.pop()\n"
+    "    case Vote(0, i) | Refusal(term=i): out.append(-i)\n    case Role(): out.append(7)",
+]  # fmt: skip
+_CLASSIC = GRAMMAR, STATEMENTS
+_MODERN = (
+    {name: (simple, others + MODERN_FORMS.get(name, []) * 2) for name, (simple, others) in GRAMMAR.items()}
+    | MODERN_GRAMMAR,
+    STATEMENTS + MODERN_STATEMENTS * 3,
+)
+
+
+def program(seed: int, modern: bool = False) -> tuple[str, str, str, str]:
     """The memory, the code for the start and for a timeout, and the helper functions."""
     random = Random(seed)
     # With few statements, few values are shared, and a gap in the analysis cannot be covered by another line.
     size = random.choice([1, 2, 3, 6])
-    start, timer = (_with_locals(_block(random, size)) for _ in range(2))
+    start, timer = (_with_locals(_block(random, _MODERN if modern else _CLASSIC, size)) for _ in range(2))
+    if modern:
+        return f"{MEMORY}; {MODERN_MEMORY}", start, timer, HELPERS + MODERN_HELPERS
     return MEMORY, start, timer, HELPERS
 
 
@@ -146,20 +279,21 @@ def _with_locals(code: str) -> str:
     return "\n".join([*first, code, *(f"out.append({COPIES[name]})" for name in used if name in COPIES)])
 
 
-def _block(random: Random, size: int, depth: int = 0) -> str:
-    lines = []
+def _block(random: Random, language: tuple, size: int, depth: int = 0) -> str:
+    (grammar, statements), lines = language, []
     for _ in range(random.randint(1, size)):
         if depth < 2 and random.random() < 0.25:
-            lines += [_filled(random, random.choice(BLOCKS), 1), indent(_block(random, 2, depth + 1), "    ")]
+            lines.append(_filled(random, grammar, random.choice(BLOCKS), 1))
+            lines.append(indent(_block(random, language, 2, depth + 1), "    "))
         else:
-            lines.append(_filled(random, random.choice(STATEMENTS), 2))
+            lines.append(_filled(random, grammar, random.choice(statements), 2))
     return "\n".join(lines)
 
 
-def _filled(random: Random, form: str, depth: int) -> str:
+def _filled(random: Random, grammar: dict, form: str, depth: int) -> str:
     def choose(found: re.Match[str]) -> str:
-        simple, others = GRAMMAR[found[1]]
+        simple, others = grammar[found[1]]
         is_simple = depth <= 0 or not others or random.random() < 0.5
-        return _filled(random, random.choice(simple if is_simple else others), depth - 1)
+        return _filled(random, grammar, random.choice(simple if is_simple else others), depth - 1)
 
     return re.sub(r"<([a-z][a-z ]*)>", choose, form)

@@ -41,6 +41,11 @@ def test_programs_in_the_style_of_a_student(seeds):
 
 
 @pytest.mark.parametrize("seeds", chunks(250), ids=str)
+def test_programs_with_match_classes_and_collections(seeds):
+    assert compare(protocol(*student_programs.program(seed, modern=True)) for seed in seeds) == len(seeds)
+
+
+@pytest.mark.parametrize("seeds", chunks(250), ids=str)
 def test_values_that_grow(seeds):
     def text(random):
         loop = "for _ in range(12):\n    " + "\n".join(random.choices(GROWTH, k=2)).replace("\n", "\n    ")

@@ -86,7 +86,7 @@ def any_protocol(seed):
     if seed % 3 == 0:
         return random_protocol(seed)
     memory, start, timer, top = (
-        programs.program(seed, True) if seed % 3 == 1 else student_programs.program(seed)
+        programs.program(seed, True) if seed % 3 == 1 else student_programs.program(seed, modern=seed % 2)
     )
     return protocol(memory.replace("; ", "\n"), f"start_timer()\n{start}", timer, top)
 

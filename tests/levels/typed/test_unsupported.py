@@ -12,14 +12,14 @@ from tui.cli import entry
 pytestmark = pytest.mark.slow
 
 HABITS = """\
-from collections import defaultdict
+import heapq
 
-@dataclass
+# The votes.
 class Vote:
     yes: bool
 
 city, memory:
-    votes = defaultdict(set)
+    votes = OrderedDict()
     def half(n):
         return n // 2
 
@@ -35,9 +35,9 @@ city, on VOTE(yes):
     if yes: sign()
 """
 ADVICE = {
-    1: "nothing to import",
-    3: "delete lines 3 to 5, and use a dictionary",
-    8: "votes.setdefault",
+    1: "can be imported",
+    4: "a class must be",
+    8: "keep its keys in a list",
     9: "move this one left",
     13: "test with if",
     17: "write //",
@@ -73,12 +73,12 @@ async def test_the_editor_lists_them_and_goes_to_the_first(tmp_path):
         (
             "def all_of(votes):\n    return map(lambda each: each, votes)\n\ncity, on start():\n    try:\n"
             "        x = all_of([1])\n    except KeyError:\n        x = 1 / 2\n",
-            [(2, "map"), (5, "“try”"), (8, "//")],
+            [(2, "map"), (5, "no exceptions"), (8, "//")],
         ),
         (
-            "import math\ncity, memory:\n    a = b = False\n    c = defaultdict(set)\n"
+            "import math\ncity, memory:\n    a = b = False\n    c = OrderedDict()\n"
             "city, on start():\n    if type(a) == 1 / 2:\n        x = map(lambda each: each, [b])\n",
-            [(1, "import"), (3, "line of its own"), (4, "defaultdict"), (6, "type"), (6, "//"), (7, "map")],
+            [(1, "import"), (3, "line of its own"), (4, "OrderedDict"), (6, "type"), (6, "//"), (7, "map")],
         ),
     ],
     ids=["inside a refused statement", "under memory, and twice in a line"],

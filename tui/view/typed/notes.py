@@ -11,7 +11,7 @@ from levels.typed.briefing import bounds, measure_meanings
 from levels.typed.caveats import caveats, counted_inputs, proof_limit, proof_scope
 from levels.typed.certify import summary
 from levels.typed.rulings import Ruling, without_comments
-from levels.typed.unsupported import unsupported_in, with_block
+from levels.typed.unsupported import unsupported_in
 from tui.view.draw.glyphs import Glyphs
 from tui.view.draw.lines import InkLine, crop, wrap
 from tui.view.typed.results import amounts, longer_offer, mark, score_note, score_table, search_limit, unbroken
@@ -52,11 +52,9 @@ def reach_note(ruling: Ruling) -> str:
 
 
 def mistake_list(ruling: Ruling) -> list[str]:
-    """A sentence for each use of unsupported Python, with its replacement, unless one line says it all."""
-    lines: list[str] = []
-    for each in unsupported_in(ruling.page, ruling.text) if ruling.mistake else ():
-        message, *code = with_block(each) or [full_stop(str(each))]
-        lines += (f"Line {each.line}: {message}", *code)
+    """A sentence for each use of unsupported Python, unless one line says it all."""
+    found = unsupported_in(ruling.page, ruling.text) if ruling.mistake else []
+    lines = [f"Line {each.line}: {full_stop(str(each))}" for each in found]
     return lines if lines[1:] else []
 
 

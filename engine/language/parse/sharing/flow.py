@@ -11,7 +11,7 @@ from engine.language.library import ARGUMENTS, CHANGES, NO_ORDER
 from engine.language.parse.expressions import has_effect, has_star
 from engine.language.parse.sharing.groups import Group, Hold, Sharing
 from engine.language.parse.sharing.nodes import READING, Use, reading_of
-from engine.language.parse.syntax import Invoke
+from engine.language.parse.syntax import Invoke, Walrus
 from engine.language.parse.views import root_of, view_name
 
 PASSING_ON: Final = ("dict", "list", "max", "min", "next", "sorted", "sum", "tuple", ARGUMENTS, NO_ORDER)
@@ -206,6 +206,11 @@ class ExpressionFlow(ABC):
                 return self._function(node, name)
             case Invoke():
                 return self._invoke(node)
+            case Walrus(target, value):
+                self._assign(target, group := self._use(value, Use.KEEP), is_new=False)
+                if getattr(target, "id", "") not in self._locals.maps[0]:  # It outlives this comprehension.
+                    self._store(group, group)
+                return group
         return self._read_all((each for each in ast.iter_child_nodes(node) if isinstance(each, ast.expr)), node)
 
     @staticmethod
@@ -353,7 +358,7 @@ def is_new(node: ast.expr) -> bool:
             return isinstance(index, ast.Slice)
         case ast.Call(ast.Name(name) | ast.Attribute(_, name)):
             return name not in ("get", "max", "min", "next", "pop", "setdefault")
-    return not isinstance(node, ast.Name | ast.NamedExpr | ast.BoolOp | ast.Starred | Invoke)
+    return not isinstance(node, ast.Name | ast.NamedExpr | ast.BoolOp | ast.Starred | Invoke | Walrus)
 
 
 def is_simple(node: ast.BinOp | ast.AugAssign) -> bool:

@@ -26,6 +26,7 @@ from engine.language.parse.sharing.nodes import (
     Operation,
     Use,
 )
+from engine.language.parse.syntax import Walrus
 from engine.language.parse.views import GENERATOR, view_name
 
 _TAKEN_OUT_BY: Final[Mapping[Use, tuple[Operation, tuple[str, ...]]]] = {
@@ -185,6 +186,8 @@ class _Lowering:
             case ast.Name(name):
                 self._uses_cells |= bool(levels)
                 return ast.Name(self._renamed[name]) if name in self._renamed else node
+            case Walrus(target, value):  # The name and the result must be the same cell.
+                return _copy(node, target=self._target(target), value=self._lowered(value))
             case ast.Call() if levels and view_name(node):
                 return self._view(node, levels)
             case ast.GeneratorExp() if levels and use is Use.KEEP:

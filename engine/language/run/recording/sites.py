@@ -9,7 +9,7 @@ from typing import Literal
 
 from engine.language.library import CHANGES
 from engine.language.parse.sharing.nodes import CellCall, CellTarget, Let
-from engine.language.parse.syntax import Action, Invoke
+from engine.language.parse.syntax import Action, Invoke, Walrus
 
 Branch = Literal["body", "else", "turn", "helper"]
 
@@ -116,7 +116,7 @@ class Site:
                 case ast.Assign(targets):
                     for target in _targets(targets):
                         (changed if isinstance(target, ast.Subscript) else assigned).add(_root(target))
-                case ast.AugAssign(target):
+                case ast.AugAssign(target) | Walrus(target):
                     assigned.add(_root(target))
                 case ast.Call(ast.Attribute(owner, method)) if method in CHANGES:
                     changed.add(_root(owner))
@@ -133,7 +133,7 @@ class Site:
         found = list[tuple[str, str]]()
         for node in (node for each in self.walk() for node in _own_nodes(each.node)):
             match node:
-                case ast.Assign([target], value) | ast.For(target, value):
+                case ast.Assign([target], value) | ast.For(target, value) | Walrus(target, value):
                     pairs = zip(
                         reversed(list(_targets([target]))), reversed(list(_targets([value]))), strict=False
                     )

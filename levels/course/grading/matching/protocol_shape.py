@@ -7,6 +7,7 @@ from hashlib import sha256
 from itertools import count
 from typing import Final, NamedTuple
 
+from engine.language.parse.desugar.rewriter import desugared
 from engine.language.parse.outline import Outline, outline_of
 from engine.language.program import events_of
 from levels.format.page.page import Page
@@ -35,7 +36,8 @@ class Shape(NamedTuple):
 def shape_of(page: Page, text: str) -> Shape:
     """Raises `CodeError` if the text is not a protocol."""
     outline, starter = (
-        outline_of(each, page.scored.roles, events_of(page.scored)) for each in (text, page.file.page.starter)
+        desugared(outline_of(each, page.scored.roles, events_of(page.scored)))
+        for each in (text, page.file.page.starter)
     )
     sections = list(_sections(outline))
     # Colour refinement: each name is replaced by a digest of the places where it is used.

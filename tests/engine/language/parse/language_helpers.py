@@ -159,7 +159,7 @@ STATEMENTS = {
     "del l[::2]": "a slice without a step",
     "d[1:] = []": "only a list can have a slice replaced",
     # What the language lacks.
-    "import random": "nothing to import",
+    "import random": "can be imported here",
     "time.sleep(1)": "no clocks or dice",
     "x = len(l) / 2": "write //",
     "x = 0.5": "only whole numbers",

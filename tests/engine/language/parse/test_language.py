@@ -75,7 +75,7 @@ TEXTS = [
     ("def on_start(self):\n    sign()", 1, "this event has no values"),
     ("def start():\n    sign()", 1, "nothing calls “start”"),
     ("def handle_vote(yes):\n    sign()", 1, "nothing calls “handle_vote”"),
-    ("class City:\n    pass", 1, "there are no classes"),
+    ("class City:\n    pass", 1, "a class must be an Enum"),
     ("sign()", 1, "indent this line, under a heading"),
     ("votes = []", 1, "indent this under “city, memory:”"),
     (f"{START}sign()", 2, "indent this line"),

@@ -79,9 +79,6 @@ def test_a_character_that_is_newer_than_this_python_is_saved_as_it_is():
 @pytest.mark.parametrize(
     "text",
     [
-        "def unused[T](x):\n    pass",
-        "def unused():\n    type Votes = int",
-        "def unused():\n    return t'{me}'",
         f"def unused():\n    {NEW_LETTER} = 1",
         f"on PING({NEW_LETTER}):\n    pass",
         "def unused():\n    return " + "-" * 300 + "1",

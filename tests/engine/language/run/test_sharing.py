@@ -49,11 +49,19 @@ def test_a_constant_cannot_be_changed_in_a_later_event(memory, start):
 REFUSALS = "this loop changes what it reads", "can be read only once", "does not remember what came first"
 
 
-@pytest.mark.parametrize("seeds", [range(40), soak(range(40, times_scale(2_000)))], ids=str)
-def test_a_program_in_the_style_of_a_student_does_what_it_does_in_python_or_says_why_not(seeds):
+@pytest.mark.parametrize(
+    ("seeds", "modern"),
+    [
+        *((range(40), each) for each in (False, True)),
+        soak(range(40, times_scale(2_000)), False),
+        soak(range(40, times_scale(600)), True),
+    ],
+    ids=str,
+)
+def test_a_program_in_the_style_of_a_student_does_what_it_does_in_python_or_says_why_not(seeds, modern):
     outcomes = Counter()
     for seed in seeds:
-        parts = student_programs.program(seed)
+        parts = student_programs.program(seed, modern)
         try:
             found = in_the_game(*parts)
         except CodeError as error:
