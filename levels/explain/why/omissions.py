@@ -175,27 +175,28 @@ def _attempts(
 def _obstacle(
     say: Phrases, subject: Phrase, same: Sequence[Execution], ran: Sequence[Execution], brief: bool = False
 ) -> Finding:
-    """Describe a condition that blocked a line, with its values on the last such occasion."""
-    last, record = same[-1], say.record
-    steps = list(map(record.step_of, same))
+    """Describe a condition that blocked a line, with its values on the last such occasion that had news."""
+    record, steps = say.record, list(map(say.record.step_of, same))
+    last = next((each for each in reversed(same) if brings_news(say, record.step_of(each))), same[-1])
+    step = record.step_of(last)
     verb = (
         " is skipped in "
         if set(steps).isdisjoint(map(record.step_of, ran))
         else " is skipped at least once in "
     )
-    if (steps[-1] in record.discarded or last.overruns) and last is last.recording.interrupted:
+    if (step in record.discarded or last.overruns) and last is last.recording.interrupted:
         verb = " has no effect in "
-    if last is last.recording.interrupted and steps[-1].skipped:
+    if last is last.recording.interrupted and step.skipped:
         reason: Phrase = f"the crash comes before line {last.line}."
     else:
         values = _values_in(say, last)
         is_exit = last.site.exits and not (last.site.conditional_calls or last.site.is_loop)
         result = result_of(say, last) or (" comes first" if is_exit else " does not get to that helper")
-        earlier = (finding(_values_in(say, each)).text for each in same[:-1])
+        earlier = (finding(_values_in(say, each)).text for each in same if each is not last)
         varies = bool(values) and (len(same) > _MAX_COMPARED or any(e != finding(values).text for e in earlier))
         when = ""
         if varies:
-            when = " the last time" if steps.count(steps[-1]) > 1 else f" in step {steps[-1].number}"
+            when = " the last time" if steps.count(step) > 1 else f" in step {step.number}"
         quote = code(test_of(say, last)[0])
         reason = [
             f"in line {last.line}, ",
@@ -207,9 +208,16 @@ def _obstacle(
             ".",
             _not_tested(say, last),
         ]
-    return finding(
-        subject, verb, steps_named(steps, brief), ": ", reason, step=steps[-1].number, line=last.line
+    return finding(subject, verb, steps_named(steps, brief), ": ", reason, step=step.number, line=last.line)
+
+
+def brings_news(say: Phrases, step: StoryStep) -> bool:
+    """False if a step reads a message with collections, and its receiver holds each of them already."""
+    values = (
+        [each for each in step.letter.envelope.payload.values if is_collection(each)] if step.letter else []
     )
+    held = say.story.variables(step.process, step.before).values()
+    return not values or any(each not in held for each in values)
 
 
 def _values_in(say: Phrases, test: Execution) -> list[Phrase]:

@@ -14,7 +14,7 @@ from levels.explain.counterfactuals import counterfactuals
 from levels.explain.scenes import StoryStep
 from levels.explain.why import interference
 from levels.explain.why.contrasts import contrast, differing_inputs, origins, parting_step
-from levels.explain.why.dataflow import all_inputs, backward_slice, copied_from, reads, trail
+from levels.explain.why.dataflow import all_inputs, backward_slice, copied_from, inputs, reads, trail
 from levels.explain.why.goals import Missing, breaking_outputs, given_by_others, living, missing_in
 from levels.explain.why.histories import origin
 from levels.explain.why.omissions import handled_events, more_events, not_run
@@ -31,6 +31,7 @@ from levels.explain.why.phrases import (
     step_links,
     steps_named,
 )
+from levels.explain.why.precursors import discarded_message, last_changes
 from levels.explain.why.questions import END, Differ, Finding, Never, Ran, SentencePart, Value
 from levels.explain.why.reversals import bad_recovery, lost_entry, setbacks
 from levels.explain.why.statements import copied_seals, statement, test_of, with_values
@@ -192,6 +193,11 @@ def _stall(say: Phrases, says: Template) -> Summary:
         found.entry = arguments if arguments[1:] else arguments[0]
     if not (senders or found.stoppage) and (dropped := dropped_messages(say, first)):
         found.findings += dropped
+    elif not (senders or found.stoppage) and (discarded := discarded_message(say, first)):
+        at = found.findings.index(own[0])
+        same = discarded[0].step, discarded[0].line
+        rest = [each for each in own if (each.step, each.line) != same]
+        found.findings[at : at + len(own)] = [*discarded, *(rest if rest[1:] else ())]
     elif not (found.stoppage or any(isinstance(e.question, Never) for each in senders for e in each.parts)):
         found.further += more_events(say, first.process, handled_events(say, first), END - 1)
     if links := [SentencePart(say.names[each.process], each) for each in others]:
@@ -204,7 +210,23 @@ def _stall(say: Phrases, says: Template) -> Summary:
         if e.line == each.line
     )
     found.causes = backward_slice(record, tests).steps
+    found.findings = _with_last_changes(say, found.findings)
     return found
+
+
+def _with_last_changes(say: Phrases, findings: list[Finding]) -> list[Finding]:
+    """After the first finding about a condition, say when its variables last changed."""
+    for at, each in enumerate(findings):
+        executions = say.record.executions(say.record.step(each.step)) if each.step else []
+        if tests := [e for e in executions if e.line == each.line and e.outcome is not None]:
+            read = inputs(say.record, test_of(say, tests[-1])[1]).values
+            changes = last_changes(say, read, {e.step for e in findings})
+            return [
+                *findings[: at + 1],
+                *(e._replace(depth=each.depth + 1) for e in changes),
+                *findings[at + 1 :],
+            ]
+    return findings
 
 
 def _never(say: Phrases, missing: Missing, process: int) -> Never:
@@ -250,6 +272,8 @@ def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:
     for each in outputs[-_MAX_OUTPUTS:]:
         found.findings += _output(say, each, is_alone=len(outputs) == 1)
         found.findings += _value_of(say, each) if pair and len(outputs) == 2 else ()
+        if not say.story.trace.world.setup.rounds:
+            found.findings += last_changes(say, all_inputs(record, each), {e.step for e in found.findings})
     if pair:
         steps = f"steps {record.step_of(pair.one).number} and {record.step_of(pair.other).number}"
         prompt = finding("You can also ask ", SentencePart(f"why {steps} differ", pair), ".")

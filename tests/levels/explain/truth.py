@@ -167,6 +167,23 @@ class Checker:
     def letters_ignored(self, who, kind, steps):
         return all((self.name(e.process), e.event) == (who, kind) and is_idle(e) for e in self.steps(steps))
 
+    @claim(r"^In STEPS, .*, and discards it: in line")
+    def letter_discarded(self, steps):
+        [step] = self.steps(steps)
+        same = (
+            each for each in self.story.steps if each.letter and each.letter.envelope == step.letter.envelope
+        )
+        return is_idle(step) and all(is_idle(each) for each in same)
+
+    @claim(r"^(\w+) last changed in STEPS")
+    def last_change(self, name, steps):
+        [step], until = self.steps(steps), self.finding.parts[0].question.step
+        later = [each for each in self.story.steps[step.number : until - 1] if each.process == step.process]
+        changes = [any(name in line.assigned for line in each.lines) for each in (step, *later)]
+        return changes == [True] + [False] * len(later) or (
+            None if self._may_write_twice(step, name) else False
+        )
+
     @claim(r"^(\w+) has (\w+) = (\w+) when it \w+ in STEPS, but restarts with \w+ = (\w+)\.$")
     def restart(self, who, name, old, steps, new):
         [step] = self.steps(steps)
