@@ -208,10 +208,10 @@ def _language(page: Page) -> Iterator[tuple[str, str]]:
     yield (
         "",
         (
-            "You can use if, for, return, sets, lists, dictionaries, comprehensions, [*log, entry], len, max, "
-            "sorted, isinstance and the like, and def at the left margin. Unlike in Python, sets and "
-            "dictionaries are always read in sorted order, and lists and tuples are one type. A comment on the "
-            "first line names your protocol."
+            "You can use if, for, match, sets, lists, dictionaries, comprehensions, [*log, entry], len, max, "
+            "Counter, deque and the like, and def, Enum and dataclasses at the left margin. Unlike in Python, "
+            "sets and dictionaries are always read in sorted order, and lists and tuples are one type. A "
+            "comment on the first line names your protocol."
         ),
     )
     yield from _model(page)

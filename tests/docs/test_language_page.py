@@ -39,7 +39,7 @@ def test_the_headings_are_accepted():
 
 
 def test_every_function_is_listed():
-    listed = TEXT.partition("**Functions:**")[2].partition("\n\n")[0]
+    listed = TEXT.partition("**Functions:**")[2].partition("\n- ")[0]
     internal = {ARGUMENTS, NO_ORDER, MAKE_SIGNATURE, FIND_SIGNER, "count"}
     assert set(re.findall(r"`(\w+)`", listed)) == {"isinstance", *FUNCTIONS} - internal - {
         *EARLIER_SIGNING.values()
