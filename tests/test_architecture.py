@@ -150,6 +150,7 @@ READS_OUTSIDE_TEXT = (
     "levels/lecture/",
     "levels/store/backup.py",
     # The output of other programs.
+    "engine/language/parse/advice.py",
     "engine/language/run/call_frame.py",
     "levels/format/validate.py",
     "levels/format/io/toml_syntax.py",

@@ -15,7 +15,7 @@ from typing import Any, Final, NoReturn
 
 from engine.language.library import CHANGES, NO_ORDER, OPERATORS, QUERIES, TYPES
 from engine.language.parse import advice
-from engine.language.parse.desugar.templates import Steps
+from engine.language.parse.desugar.templates import Atomic
 from engine.language.parse.outline import Outline
 from engine.language.parse.portable import is_printable
 from engine.language.parse.syntax import (
@@ -134,7 +134,7 @@ class ExpressionChecker(ABC):
                 return self._name(node, name, scope)
             case IsInstance():
                 return IsInstance(self._value(node.value, scope), node.types)
-            case Steps(parts):
+            case Atomic(parts):
                 steps = ast.Tuple([*self._values(parts, scope), ast.Constant(None)])
                 return ast.Subscript(at(node, steps), ast.Constant(len(parts)))
             case ast.Call(ast.Name(name)):

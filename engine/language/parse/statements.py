@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from engine.language.library import CHANGES
 from engine.language.parse.calls import CallChecker
-from engine.language.parse.desugar.templates import Steps
+from engine.language.parse.desugar.templates import Atomic
 from engine.language.parse.expressions import (
     Scope,
     at,
@@ -207,7 +207,7 @@ class Checker(CallChecker):
                 refuse(node, "nothing reads this generator, so it never runs: write a for loop")
             case ast.Constant():
                 return ast.Pass()
-            case Steps():
+            case Atomic():
                 return ast.Expr(self._value(node, scope))
             case ast.Name(name) if name in (*self._commands, *self._outline.helpers):
                 refuse(node, f"to call it, add brackets: {name}()")

@@ -7,7 +7,7 @@ import ast
 from collections.abc import Sequence
 from typing import Final
 
-from engine.language.parse.desugar.templates import Steps, expression, is_pure, once
+from engine.language.parse.desugar.templates import Atomic, expression, is_pure, once
 from engine.language.parse.syntax import refuse
 
 _COUNTED: Final = "{key: items.count(key) for items in [list(_0)] for key in set(items)}"
@@ -57,7 +57,7 @@ def combined(left: ast.expr, operator: ast.AST, right: ast.expr) -> ast.expr | N
 
 def refilled(owner: ast.expr, entries: ast.expr) -> ast.expr:
     """Gives a dictionary other entries, in place."""
-    return Steps([expression("[(_0.clear(), _0.update(new)) for new in [_1]]", owner, entries)])
+    return Atomic([expression("[(_0.clear(), _0.update(new)) for new in [_1]]", owner, entries)])
 
 
 def counter_method(call: ast.Call, owner: ast.expr, name: str) -> ast.expr:
@@ -88,11 +88,11 @@ def deque_method(call: ast.Call, owner: ast.expr, name: str, limit: ast.expr | N
             return expression("_0.pop(0)", owner)
         case "rotate", [] | [_] as steps:
             turns = "[_0.insert(0, _0.pop()) for step in range(_1 % (len(_0) or 1))]"
-            return Steps([expression(turns, _repeatable(call, owner, name), *steps, ast.Constant(1))])
+            return Atomic([expression(turns, _repeatable(call, owner, name), *steps, ast.Constant(1))])
         case "appendleft", [item]:
             change = expression("_0.insert(0, _1)", owner, item)
         case "extendleft", [items]:
-            change = Steps(
+            change = Atomic(
                 [expression("[_0.insert(0, item) for item in list(_1)]", _repeatable(call, owner, name), items)]
             )
         case "append" | "extend", [_]:
@@ -103,7 +103,7 @@ def deque_method(call: ast.Call, owner: ast.expr, name: str, limit: ast.expr | N
             refuse(call, f"the arguments do not fit: write .{name}({'' if name == 'popleft' else '…'})")
     if limit is None:
         return change
-    return Steps([change, expression(_AT_MOST[name], _repeatable(call, owner, name), limit)])
+    return Atomic([change, expression(_AT_MOST[name], _repeatable(call, owner, name), limit)])
 
 
 def _arguments(call: ast.Call, allowed: str) -> Sequence[ast.expr]:

@@ -49,7 +49,7 @@ class Enumeration(Class):
 
 
 @dataclass(eq=False)
-class Record(Class):
+class RecordClass(Class):
     """A named tuple or a dataclass, whose `fields` have their defaults.
 
     An instance is a dictionary, unless it `is_tuple` because it can be ordered.
@@ -119,7 +119,7 @@ class Definitions:
                     fields = _names(listed)
                     defaults = [self.steady(each) for option in options for each in _items(option.value)]
                     values = dict(zip(reversed(fields), reversed(defaults), strict=False))
-                    return Record(name, node, {each: values.get(each) for each in fields})
+                    return RecordClass(name, node, {each: values.get(each) for each in fields})
                 if (kind,) in _ENUMS and not options:
                     members: list[tuple[str, ast.expr | None]] = [(each, None) for each in _names(listed)]
                     if all(isinstance(each, ast.Constant) for each in getattr(listed, "elts", ())):
@@ -160,7 +160,7 @@ class Definitions:
         if bases in _ENUMS and set(marks) <= {"unique"}:
             return self._enumeration(node.name, node, bases, list(map(self._member, body)))
         if bases == ("NamedTuple",) and not marks:
-            return Record(node.name, node, dict(map(self._field, body)))
+            return RecordClass(node.name, node, dict(map(self._field, body)))
         if bases or marks != ["dataclass"]:
             refuse(node, advice.CLASS)
         options = {e.arg: _literal(e.value) for e in getattr(node.decorator_list[0], "keywords", ())}
@@ -169,7 +169,7 @@ class Definitions:
         if options.get("order") and not options.get("frozen"):
             refuse(node.decorator_list[0], "a dataclass with an order must be frozen here: add frozen=True")
         fields = dict(map(self._field, body))
-        return Record(node.name, node, fields, bool(options.get("order")), bool(options.get("frozen")))
+        return RecordClass(node.name, node, fields, bool(options.get("order")), bool(options.get("frozen")))
 
     def _field(self, node: ast.stmt) -> tuple[str, ast.expr | None]:
         match node:

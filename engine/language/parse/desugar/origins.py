@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from engine.language.parse.desugar.definitions import Class, Definitions, Enumeration, Record
+from engine.language.parse.desugar.definitions import Class, Definitions, Enumeration, RecordClass
 from engine.language.parse.outline import Outline
 from engine.language.parse.syntax import refuse
 from engine.language.setup import TIMER
@@ -213,7 +213,7 @@ class OriginAnalysis:
             case ast.MatchClass(kind, given, names, named):
                 record = self._definitions.class_named(kind)
                 parts = ((each, origins) for each in given)
-                if isinstance(record, Record):
+                if isinstance(record, RecordClass):
                     own = {each for each in origins if each.of is record}
                     fields = (*zip(record.fields, given, strict=False), *zip(names, named, strict=True))
                     parts = ((each, self._field(own, field)) for field, each in fields)
@@ -282,7 +282,7 @@ class OriginAnalysis:
         return set()
 
     def _field(self, owners: Origins, name: str) -> Origins:
-        records = ((each, each.of) for each in owners if isinstance(each.of, Record))
+        records = ((each, each.of) for each in owners if isinstance(each.of, RecordClass))
         return self._union(self.items({each}, of.key(name)) for each, of in records if name in of.fields)
 
     def _joined(self, node: ast.AST, operands: Origins) -> Origins:
@@ -321,7 +321,7 @@ class OriginAnalysis:
         every = self._union((*given, *named.values()))
         if any(isinstance(each, ast.Starred) for each in call.args):  # Any value may be in any position.
             given = [self._union(given)] * 32
-        if isinstance(kind, Record):
+        if isinstance(kind, RecordClass):
             parts = {name: self._values([default], scope) for name, default in kind.fields.items()}
             self._pass(parts, given, named)
             keyed = {kind.key(name): each for name, each in parts.items()}
@@ -466,7 +466,7 @@ class OriginAnalysis:
             case "copy" | "_replace":
                 for origin in owners:
                     for at, each in named.items():
-                        if isinstance(origin.of, Record) and at in origin.of.fields:
+                        if isinstance(origin.of, RecordClass) and at in origin.of.fields:
                             self._put({origin}, origin.of.key(at), each)
                 return owners
         return set()

@@ -4,7 +4,7 @@ import ast
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from engine.language.library import TYPES
-from engine.language.parse.desugar.definitions import Class, Record
+from engine.language.parse.desugar.definitions import Class, RecordClass
 from engine.language.parse.desugar.templates import assignment, expression, in_line, is_pure, joined, names_in
 from engine.language.parse.syntax import IsInstance, refuse
 
@@ -97,13 +97,13 @@ class MatchRewriter:
             yield IsInstance(value, [name])
             yield from (each for part in pattern.patterns for each in self._tests(part, value, captures))
             return
-        fields = kind.fields if isinstance(kind, Record) else {}
+        fields = kind.fields if isinstance(kind, RecordClass) else {}
         parts = dict(zip(fields, pattern.patterns, strict=False)) | named
         if len(parts) < len(pattern.patterns) + len(named) or parts.keys() - fields.keys():
             refuse(pattern, f"the fields do not fit: write {name}({', '.join(fields)})")
         yield self._instance_test(pattern, value, kind)
         for field, part in parts.items():
-            assert isinstance(kind, Record)
+            assert isinstance(kind, RecordClass)
             yield from self._tests(part, ast.Subscript(value, ast.Constant(kind.key(field))), captures)
 
 

@@ -4,7 +4,7 @@ import ast
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, Final
 
-from engine.language.parse.desugar.definitions import Class, Enumeration, Record
+from engine.language.parse.desugar.definitions import Class, Enumeration, RecordClass
 from engine.language.parse.desugar.origins import Origins
 from engine.language.parse.desugar.templates import expression, once
 from engine.language.parse.syntax import refuse, refuse_unknown
@@ -35,7 +35,7 @@ def looked_up(table: Mapping[Any, Any], key: ast.expr) -> ast.expr:
     return ast.Subscript(ast.Dict(list(map(constant, table)), list(map(constant, table.values()))), key)
 
 
-def instance(call: ast.Call, kind: Record, default: Callable[[ast.expr], ast.expr]) -> ast.expr:
+def instance(call: ast.Call, kind: RecordClass, default: Callable[[ast.expr], ast.expr]) -> ast.expr:
     """`default` rewrites a field's default. The arguments are rewritten already."""
     if any(isinstance(each, ast.Starred) for each in call.args) and not call.keywords:
         names = "".join(f"field{at}, " for at in range(len(kind.fields)))
@@ -49,23 +49,25 @@ def instance(call: ast.Call, kind: Record, default: Callable[[ast.expr], ast.exp
     return _made(kind, given)
 
 
-def _made(kind: Record, values: Mapping[str, ast.expr]) -> ast.expr:
+def _made(kind: RecordClass, values: Mapping[str, ast.expr]) -> ast.expr:
     if kind.is_tuple:
         return ast.Tuple([values[name] for name in kind.fields])
     return ast.Dict([*map(constant, (CLASS_KEY, *values))], [constant(kind.name), *values.values()])
 
 
 def has_attribute(kind: Class, name: str) -> bool:
-    return name in (kind.fields if isinstance(kind, Record) else ("name", "value"))
+    return name in (kind.fields if isinstance(kind, RecordClass) else ("name", "value"))
 
 
 def attribute(node: ast.Attribute, kinds: Sequence[Class]) -> ast.expr:
     """`kinds` are the classes with this attribute that the owner may have."""
     name = node.attr
-    records = [each for each in kinds if isinstance(each, Record)]
+    records = [each for each in kinds if isinstance(each, RecordClass)]
     if not isinstance(node.ctx, ast.Load):
-        for kind in (each for each in kinds if not isinstance(each, Record) or each.is_frozen):
-            remedy = "make a new one" if isinstance(kind, Record) else "assign another member to the variable"
+        for kind in (each for each in kinds if not isinstance(each, RecordClass) or each.is_frozen):
+            remedy = (
+                "make a new one" if isinstance(kind, RecordClass) else "assign another member to the variable"
+            )
             refuse(node, f"an instance of {kind.name} cannot be changed: {remedy}")
     if len(records) == len(kinds) and len(keys := {each.key(name) for each in records}) == 1:
         return ast.Subscript(node.value, ast.Constant(keys.pop()), node.ctx)
@@ -80,7 +82,7 @@ def attribute(node: ast.Attribute, kinds: Sequence[Class]) -> ast.expr:
     return looked_up(table, node.value)
 
 
-def replaced(call: ast.Call, owner: ast.expr, fitting: Sequence[Record]) -> ast.expr:
+def replaced(call: ast.Call, owner: ast.expr, fitting: Sequence[RecordClass]) -> ast.expr:
     """The result of `_replace`. `fitting` are the owner's possible classes that have these fields."""
     new = {str(each.arg): each.value for each in call.keywords}
     if not fitting:
@@ -102,7 +104,7 @@ def instance_test(place: ast.AST, value: ast.expr, kind: Class, origins: Origins
     """A tuple has no class, so it is recognised by its length, if the value's `origins` allow that."""
     if isinstance(kind, Enumeration):
         return expression("_0 in _1", value, members(kind))
-    assert isinstance(kind, Record)
+    assert isinstance(kind, RecordClass)
     if not kind.is_tuple:
         return expression(
             "isinstance(_0, dict) and _0.get(_1) == _2", value, *map(constant, (CLASS_KEY, kind.name))

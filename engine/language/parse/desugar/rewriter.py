@@ -7,7 +7,13 @@ from typing import Any, Final
 
 from engine.language.parse import advice
 from engine.language.parse.desugar import containers, records
-from engine.language.parse.desugar.definitions import WITHOUT_IMPORT, Class, Definitions, Enumeration, Record
+from engine.language.parse.desugar.definitions import (
+    WITHOUT_IMPORT,
+    Class,
+    Definitions,
+    Enumeration,
+    RecordClass,
+)
 from engine.language.parse.desugar.origins import TOO_COMPLEX, Origin, OriginAnalysis, container_arguments
 from engine.language.parse.desugar.patterns import MatchRewriter
 from engine.language.parse.desugar.templates import (
@@ -231,7 +237,7 @@ class _Rewriter:
         kinds = self._fitting(node.value, lambda kind: records.has_attribute(kind, node.attr))
         if own and not kinds:
             kind = min(own, key=lambda each: each.name)
-            names = ", ".join(kind.fields if isinstance(kind, Record) else ("name", "value"))
+            names = ", ".join(kind.fields if isinstance(kind, RecordClass) else ("name", "value"))
             refuse(node, f"the class {kind.name} has no “{node.attr[:60]}”: it has {names or 'no fields'}")
         return records.attribute(self._with_new_parts(node), kinds) if kinds else None
 
@@ -240,7 +246,7 @@ class _Rewriter:
     def _call(self, call: ast.Call) -> ast.expr | None:
         kind, library = self._definitions.class_named(call.func), self._definitions.library_name(call.func)
         match call:
-            case _ if isinstance(kind, Record):
+            case _ if isinstance(kind, RecordClass):
                 return records.instance(self._with_arguments(call), kind, self.value)
             case ast.Call(_, [value], []) if isinstance(kind, Enumeration):
                 return records.looked_up(
@@ -294,10 +300,10 @@ class _Rewriter:
 
     def _replaced(self, call: ast.Call, owner: ast.expr) -> ast.expr:
         names = {each.arg for each in call.keywords}
-        kinds = self._fitting(owner, lambda kind: isinstance(kind, Record) and names <= kind.fields.keys())
+        kinds = self._fitting(owner, lambda kind: isinstance(kind, RecordClass) and names <= kind.fields.keys())
         changes = _like(call, ast.Call(call.func, [], list(map(self.value, call.keywords))))
         return records.replaced(
-            changes, self.value(owner), [each for each in kinds if isinstance(each, Record)]
+            changes, self.value(owner), [each for each in kinds if isinstance(each, RecordClass)]
         )
 
     def _method(self, call: ast.Call, owner: ast.expr, name: str) -> ast.expr:

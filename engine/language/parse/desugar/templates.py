@@ -12,7 +12,7 @@ class Builtin(ast.Name):
     """The name of a built-in function in generated code. No name of the player's can hide it."""
 
 
-class Steps(ast.expr):
+class Atomic(ast.expr):
     """Evaluates its `parts` for their effects, with no crash between them. Its value is None."""
 
     _field_types: ClassVar = {"parts": list[ast.expr]}
