@@ -271,9 +271,9 @@ def _violation(say: Phrases, outputs: Sequence[Execution]) -> Summary:
         found.further.append(finding("The goal also counts the output of ", links, "."))
     for each in outputs[-_MAX_OUTPUTS:]:
         found.findings += _output(say, each, is_alone=len(outputs) == 1)
-        found.findings += (traced := list(_value_of(say, each) if pair and len(outputs) == 2 else ()))
+        found.findings += _value_of(say, each) if pair and len(outputs) == 2 else ()
         if not say.story.trace.world.setup.rounds:
-            found.findings += last_changes(say, _untraced(say, each, traced), {e.step for e in found.findings})
+            found.findings += last_changes(say, all_inputs(record, each), _told_steps(say, found.findings))
     if pair:
         steps = f"steps {record.step_of(pair.one).number} and {record.step_of(pair.other).number}"
         prompt = finding("You can also ask ", SentencePart(f"why {steps} differ", pair), ".")
@@ -389,10 +389,11 @@ def _value_of(say: Phrases, output: Execution) -> Iterator[Finding]:
                 )
 
 
-def _untraced(say: Phrases, output: Execution, traced: Sequence[Finding]) -> list[Value]:
-    """What an output reads, without the variables whose origin these findings give."""
-    names = {part.question.name for each in traced for part in each.parts if isinstance(part.question, Value)}
-    return [each for each in all_inputs(say.record, output) if each.name not in names]
+def _told_steps(say: Phrases, findings: Sequence[Finding]) -> set[int]:
+    """The steps that these findings describe, or in which a statement that they link to runs."""
+    linked = (part.question for each in findings for part in each.parts)
+    steps = (say.record.step_of(each.execution).number for each in linked if isinstance(each, Ran))
+    return {*(each.step for each in findings), *steps}
 
 
 def _described(say: Phrases, execution: Execution, action: Phrase) -> Finding:
