@@ -76,7 +76,7 @@ class Checker:
     def is_logged(self, line):
         """Whether a line is one statement, which has an entry in a step's lines whenever it runs."""
         code = self._source[int(line)].strip()
-        has_two = re.match(r"(if|elif|else|for|while|def|\w+, on)\b.*: \S", code) or re.search(
+        has_two = re.match(r"(if|elif|else|case|for|while|def|\w+, on)\b.*: \S", code) or re.search(
             r";|\) if |\.extend\(.* for ", code
         )
         return code not in ("break", "continue") and not has_two
