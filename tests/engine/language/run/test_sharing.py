@@ -1,5 +1,6 @@
 """Two names can hold the same list, as in Python, in a handler and from one event to the next."""
 
+import ast
 from collections import Counter
 
 import pytest
@@ -49,6 +50,12 @@ def test_a_constant_cannot_be_changed_in_a_later_event(memory, start):
 REFUSALS = "this loop changes what it reads", "can be read only once", "does not remember what came first"
 
 
+def assigns_in_an_iterable(code):
+    """Python does not compile := after the `in` of a comprehension, so there is nothing to compare with."""
+    loops = (each for each in ast.walk(ast.parse(code)) if isinstance(each, ast.comprehension))
+    return any(isinstance(each, ast.NamedExpr) for loop in loops for each in ast.walk(loop.iter))
+
+
 @pytest.mark.parametrize(
     ("seeds", "modern"),
     [
@@ -62,6 +69,8 @@ def test_a_program_in_the_style_of_a_student_does_what_it_does_in_python_or_says
     outcomes = Counter()
     for seed in seeds:
         parts = student_programs.program(seed, modern)
+        if any(map(assigns_in_an_iterable, parts[1:3])):
+            continue
         try:
             found = in_the_game(*parts)
         except CodeError as error:
