@@ -108,6 +108,8 @@ class Checker:
         twice = (
             rf"{name}\.setdefault|{name}\b.*, \*?{name}\b.* = |\.(append|pop)\(.* for |(bump|grow|push|close)\("
         )
+        if re.search(rf"\b{name} = defaultdict", self.story.program.text):  # Indexing it is a setdefault.
+            twice += rf"|\b{name}\["
         return any(re.search(twice, self._source[each]) for each in lines)
 
     # Steps and letters.
