@@ -141,7 +141,7 @@ async def test_the_solutions_of_each_page_earn_three_stars(id, tmp_path, monkeyp
     async with player(tmp_path, start=id) as you:
         await open_editor(you)
         await you.press("f2")
-        assert re.match(r".*\): (your protocol )?fails", you.shown()), "the title is short if it has no room"
+        assert re.match(r"(.*\): (your protocol )?|Your protocol )fails", you.shown()), "as long as fits"
         for text in page_of(shipped().level(id)).solutions:
             await you.press("escape")
             with quick_wins():
